@@ -117,7 +117,7 @@ def run_positive_control(entry: Entry, glomers: str, directory: Path) -> tuple[b
     exit_code, _ = run(command, variant, output)
     if exit_code not in (0, 4):
         raise GlomersFailed(output)
-    return exit_code == 0, "Control: " + " ".join(output.read_text().rpartition("Control: ")[2].split())
+    return exit_code == 0, "Self-test: " + " ".join(output.read_text().rpartition("Self-test: ")[2].split())
 
 
 def hunt(experiment: Path, variant: Variant, anomalies: list[str], seeds: range, settings: Settings, directory: Path) -> Hunt:

@@ -100,8 +100,8 @@
 @endfor
 @endfor
 <section id="checklist">
-<h2>Checklist</h2>
-<div class="scroll" tabindex="0" role="region" aria-label="checklist">
+<h2>Coverage</h2>
+<div class="scroll" tabindex="0" role="region" aria-label="coverage">
 <table class="plain">
 <thead><tr><th scope="col">item</th><th scope="col">status</th><th scope="col">why</th></tr></thead>
 <tbody>

@@ -52,7 +52,7 @@
 !{boolean isCompared = section.rows().stream().anyMatch(row -> !row.comparisons().isEmpty());}
 <div class="long" tabindex="0" role="region" aria-label="runs of ${section.name()}">
 <table class="runs">
-<thead><tr><th scope="col">began (UTC)</th><th scope="col">as expected</th><th scope="col">engine</th><th scope="col">harness</th><th scope="col">version</th>@if(isCompared)<th scope="col">compared</th>@endif<th scope="col"><span class="hidden">remark</span></th></tr></thead>
+<thead><tr><th scope="col">began (UTC)</th><th scope="col">as expected</th><th scope="col">engine</th><th scope="col">ran on</th><th scope="col">version</th>@if(isCompared)<th scope="col">compared</th>@endif<th scope="col"><span class="hidden">remark</span></th></tr></thead>
 <tbody>
 @for(ArchiveReport.Row row : section.rows())
 <tr data-run="${row.name()}">
@@ -80,7 +80,7 @@
 @endif
 @if(!section.hunts().isEmpty())
 <table class="runs hunts">
-<thead><tr><th scope="col">hunts (UTC)</th><th scope="col">found</th><th scope="col">tests</th><th scope="col">harness</th><th scope="col">version</th><th scope="col"><span class="hidden">remark</span></th></tr></thead>
+<thead><tr><th scope="col">hunts (UTC)</th><th scope="col">found</th><th scope="col">tests</th><th scope="col">ran on</th><th scope="col">version</th><th scope="col"><span class="hidden">remark</span></th></tr></thead>
 <tbody>
 @for(ArchiveReport.HuntRow hunt : section.hunts())
 !{HuntOutcome outcome = hunt.hunt().outcome();}

@@ -11,7 +11,7 @@
 @if(ways.size() > 1 || !first.harness().isEmpty())
 <details class="other-ways">
 <summary>Other ways to run it</summary>
-<p class="quiet">A seed reproduces a test only in virtual time, and only on the same harness.</p>
+<p class="quiet">A seed reproduces a test only in virtual time, and only on the same engine.</p>
 @for(RerunCommands way : ways)
 @if(way != first)
 <h3>${way.title()}</h3>

@@ -69,7 +69,7 @@ $unsafe{Markdown.block("", other.listing())}
 @endif
 @endfor
 @endfor
-## Checklist
+## Coverage
 
 | item | status | why |
 | --- | --- | --- |

@@ -375,7 +375,7 @@ class ForeignHistoriesIT {
         for (String flags : List.of("", "--checker list-append")) {
             BenchRun run = check("history.edn", ops(ops), flags);
             assertExit(0, run);
-            assertSays("; Warning: Only 2 of 52 ops succeeded, so the verdict rests on very little evidence.", run);
+            assertSays("; Warning: Only 2 of 52 ops succeeded, so the verdict says very little.", run);
         }
     }
 

@@ -159,7 +159,7 @@ public final class Bench {
         meanings.put(Integer.toString(INVALID), "The test or the history is invalid.");
         meanings.put(
                 Integer.toString(UNKNOWN),
-                "There is no verdict: the checkers could not decide, evidence is missing, or a fault"
+                "There is no verdict: the checkers could not decide, the test is inconclusive, or a fault"
                         + " never affected a node.");
         meanings.put(
                 Integer.toString(BAD_ARGUMENTS), "The command line is wrong, or the file to check is not a history.");

@@ -153,7 +153,7 @@ public final class VerdictText {
     private String silentNetwork() {
         String cause = "The " + scene.orElseThrow().nodes().size() + " nodes exchanged no messages";
         if (!Keyword.of("virtual").equals(Edn.at(part("bench"), "clock"))) {
-            return cause + " through the harness, which does not see their sockets.";
+            return cause + " through the engine, which does not see their sockets.";
         }
         String fix = omitsAdvice ? "" : "tell the other nodes, or keep the data in an auxiliary node such as lin-kv";
         return new Sentences(cause, fix).text();

@@ -203,7 +203,7 @@ final class HarnessLog {
 
     /** For a program that the harness starts by its name. */
     static String missing(String tool) {
-        return "The harness could not run " + tool + ", which it needs: install " + tool
-                + " where the harness runs, and run the test again. No node is the cause.";
+        return "The engine could not run " + tool + ", which it needs: install " + tool
+                + " where the engine runs, and run the test again. No node is the cause.";
     }
 }

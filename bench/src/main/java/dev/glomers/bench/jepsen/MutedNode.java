@@ -75,7 +75,7 @@ record MutedNode(String node, double seconds, Sentences mistake, Optional<Answer
         }
         Matcher noObject = NO_OBJECT.matcher(thrown);
         if (!noObject.matches()) {
-            return new Sentences("it printed a line that made the harness fail: \"" + Cut.at(thrown, 160) + "\"", FORM);
+            return new Sentences("it printed a line that made the engine fail: \"" + Cut.at(thrown, 160) + "\"", FORM);
         }
         if (lines.stream().noneMatch(line -> line.contains(IN_BODY))) {
             return new Sentences("it printed a line to stdout which is JSON, but not an object", FORM);
@@ -91,7 +91,7 @@ record MutedNode(String node, double seconds, Sentences mistake, Optional<Answer
     private static Sentences ofLine(String line) {
         try {
             NodeLine.read(line.getBytes(StandardCharsets.UTF_8), rest -> {});
-            return new Sentences("it printed a line that made the harness fail: " + line, FORM);
+            return new Sentences("it printed a line that made the engine fail: " + line, FORM);
         } catch (NodeMistake e) {
             return e.advice();
         }

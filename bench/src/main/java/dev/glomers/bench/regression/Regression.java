@@ -125,16 +125,16 @@ public final class Regression {
 
     /** Decides a test whose scenario passes, but no longer does what it did. */
     private Decision withoutScenario(Trial exact, Optional<Trial> standIn) {
-        String changed = "The scenario no longer plays as it did with the bug: " + departures(exact) + ". ";
+        String changed = "The scenario no longer runs as it did with the bug: " + departures(exact) + ". ";
         if (standIn.isPresent()) {
-            warnings.add(changed + "This verdict is that of a variation that plays: "
+            warnings.add(changed + "This verdict is that of a variation that applies: "
                     + standIn.get().test().describe() + ".");
             return decision(standIn.get());
         }
         Trial control = Trial.of(Variation.control(test.plan()));
         String others = file.variations() == 0
                 ? ""
-                : "None of its " + Plural.of(file.variations(), "variation") + " plays either. ";
+                : "None of its " + Plural.of(file.variations(), "variation") + " applies either. ";
         SortedSet<String> rejected = exact.rejected(file.succeeded());
         if (control.outcome().isValid() && !rejected.isEmpty()) {
             Sentences why = Sentences.withHint(

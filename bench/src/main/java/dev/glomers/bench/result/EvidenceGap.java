@@ -29,7 +29,7 @@ public record EvidenceGap(Kind kind, String sentence) {
 
     /** One line that names all gaps. */
     public static String describe(List<EvidenceGap> gaps) {
-        return "The checkers found no error, but evidence is missing. "
+        return "The checkers found no error, but the test is inconclusive. "
                 + gaps.stream().map(EvidenceGap::sentence).collect(Collectors.joining(" "));
     }
 }

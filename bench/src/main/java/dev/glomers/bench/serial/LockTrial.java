@@ -84,7 +84,7 @@ final class LockTrial {
         if (hits > 0) {
             observations.addDoubt(
                     task.obligation(),
-                    "a round left a resource that took no further write, but too few repetitions did");
+                    "an attempt left a resource that took no further write, but too few repetitions did");
         }
     }
 
@@ -111,7 +111,7 @@ final class LockTrial {
         RoundRun run = result.run();
         if (!run.renewSession(() -> probe(result).filter(run::mayLackSession).isEmpty())) {
             throw UntriedException.suspicious(
-                    "a round left a resource that took no further write, and %s got %s before a lock could expire"
+                    "an attempt left a resource that took no further write, and %s got %s before a lock could expire"
                             .formatted(denied.f(), RoundOps.describe(RoundOps.status(denied))));
         }
         return Optional.of(run.lastOp()).filter(op -> op.type() != OpType.OK);

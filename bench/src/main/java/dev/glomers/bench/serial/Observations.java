@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 /** Collects what the trials of a test show. An obligation can have several trials, and passes only if none has left a gap. */
 final class Observations {
-    static final String DAMAGED = "an earlier round had damaged the data";
+    static final String DAMAGED = "an earlier attempt had damaged the data";
 
     private final Supplier<History> history;
     private final Consumer<Anomaly> listener;
@@ -50,23 +50,23 @@ final class Observations {
     }
 
     static String unrepeated(List<Field> fields) {
-        return "a round ended with a " + fields.get(0).name()
+        return "an attempt ended with a " + fields.get(0).name()
                 + " that no serial order gives, but too few repetitions did";
     }
 
     static String unlike(List<Field> fields) {
-        return "several rounds ended with a " + fields.get(0).name()
+        return "several attempts ended with a " + fields.get(0).name()
                 + " that no serial order gives, but not with the same one";
     }
 
     static String outOfSight(List<Field> fields, Op refused) {
-        return "a round ended with a %s that no serial order gives, and %s got %s before the system had had its time to repair that"
+        return "an attempt ended with a %s that no serial order gives, and %s got %s before the system had had its time to repair that"
                 .formatted(fields.get(0).name(), refused.f(), RoundOps.describe(RoundOps.status(refused)));
     }
 
     static String exhausted(Op failed) {
         return failed.f() + " gets " + RoundOps.describe(RoundOps.status(failed))
-                + " after many rounds, also on a fresh system without holds and crashes";
+                + " after many attempts, also on a fresh system without delays and crashes";
     }
 
     static Observation exhausted(Obligation obligation, Op failed) {

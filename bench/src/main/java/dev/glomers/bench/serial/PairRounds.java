@@ -343,7 +343,7 @@ final class PairRounds {
             steps.add(crash + (isHeld ? " as " + attempt.moment.name() : ""));
         } else {
             if (isHeld) {
-                steps.add("a message is held: " + attempt.moment.name());
+                steps.add("a message is delayed: " + attempt.moment.name());
                 // If the response comes all the same, the message belongs to a job.
                 if (actors.awaitUpTo(durationNanos + BLOCKED_NANOS, first::isDone) && pair.isSingle()) {
                     actors.sleep(Math.min(settleNanos, MAX_HOLD_OF_JOB_NANOS));

@@ -112,7 +112,7 @@ final class PairTrial {
         try {
             confirmAll(suspects);
         } catch (UntriedException e) {
-            observations.addDoubt(obligation, "a round ended unlike the serial orders, and then " + e.getMessage());
+            observations.addDoubt(obligation, "an attempt ended unlike the serial orders, and then " + e.getMessage());
             throw e;
         }
         for (PairRounds.Result hold : refusals) {

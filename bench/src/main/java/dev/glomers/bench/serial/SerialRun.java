@@ -189,8 +189,8 @@ public final class SerialRun {
                 .map(
                         fault -> new Sentences(
                                 "The check serial cannot use the fault " + fault.label()
-                                        + ", since its serial rounds must run without faults",
-                                "remove the fault. The check holds messages and kills by itself, and can also aim power-failure"));
+                                        + ", since its serial orders must run without faults",
+                                "remove the fault. The check delays messages and kills by itself, and can also aim power-failure"));
     }
 
     /** The events of the scenario that repeats this test. */

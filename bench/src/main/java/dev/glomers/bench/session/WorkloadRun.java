@@ -105,7 +105,7 @@ record WorkloadRun(
     }
 
     private void playOnFreshSystem(UndisturbedRun rounds) {
-        recorder.line("Repeating all rounds on a fresh system, without holds and crashes");
+        recorder.line("Repeating all attempts on a fresh system, without delays and crashes");
         Session.run(cluster.plan(), Optional.empty(), new SessionObserver() {
             @Override
             public void prepare(SessionSetup setup) {

@@ -93,7 +93,7 @@ final class VerdictTextTest {
     @Test
     void nodesThatNeverTalkAreTheCause() throws IOException {
         assertEquals(
-                "The 2 nodes exchanged no messages through the harness, which does not see their sockets."
+                "The 2 nodes exchanged no messages through the engine, which does not see their sockets."
                         + " Key k: Clients were told that both message 1 and message 2 are at offset 0."
                         + " Anomalies: inconsistent-offsets, unseen.",
                 explained(new KafkaChecker(), 0, SHARED_OFFSET));

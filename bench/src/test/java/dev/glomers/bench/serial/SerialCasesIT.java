@@ -195,7 +195,7 @@ class SerialCasesIT {
                 observed(run, Obligation.Kind.SELF_RACE, "garble-color").outcome());
         Observation quota = observed(run, Obligation.Kind.SELF_RACE, "quota");
         assertEquals(Observation.Outcome.NOT_TESTED, quota.outcome());
-        SerialIT.assertShows(run, "quota gets the status 507 after many rounds");
+        SerialIT.assertShows(run, "quota gets the status 507 after many attempts");
     }
 
     @Test

@@ -45,7 +45,7 @@ public final class Breakdown {
     private static Anomaly outage(RoundPlan plan, Op failed) {
         String claim = plan.isDisturbed()
                 ? lockedResource(plan)
-                : "The system stopped working after " + plan.point() + ". No later round succeeded";
+                : "The system stopped working after " + plan.point() + ". No later attempt succeeded";
         String text = "%s, and %s s afterwards, %s got %s."
                 .formatted(
                         claim,

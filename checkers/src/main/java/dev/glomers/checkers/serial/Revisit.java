@@ -65,6 +65,6 @@ public record Revisit(Comparison comparison, Round round, Outcome before, Outcom
     }
 
     private static String cell(Outcome outcome, Field field) {
-        return FieldTable.cell(outcome, field).replace(Renaming.OF_OTHER_ROUND, "<another round>");
+        return FieldTable.cell(outcome, field).replace(Renaming.OF_OTHER_ROUND, "<another attempt>");
     }
 }

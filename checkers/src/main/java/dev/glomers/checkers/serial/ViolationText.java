@@ -31,7 +31,7 @@ record ViolationText(Violation violation, History history) {
                 .toList();
         if (!shared.isEmpty()) {
             lines.add("Of " + String.join(", ", shared)
-                    + ", the table has only a round's new items, and how much each number grew.");
+                    + ", the table has only an attempt's new items, and how much each number grew.");
         }
         List<String> steps = violation.round().texts(RoundOps.STEPS);
         if (!steps.isEmpty()) {

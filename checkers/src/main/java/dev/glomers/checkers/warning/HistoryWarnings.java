@@ -78,7 +78,7 @@ public final class HistoryWarnings {
         return ok == 0 || ok * FEW > asked
                 ? Optional.empty()
                 : Optional.of("Only " + ok + " of " + Plural.of(asked, "op")
-                        + " succeeded, so the verdict rests on very little evidence.");
+                        + " succeeded, so the verdict says very little.");
     }
 
     /** Reports replies to transactions that have other steps than the request. */

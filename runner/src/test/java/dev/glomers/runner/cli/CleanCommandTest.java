@@ -172,7 +172,7 @@ final class CleanCommandTest {
             assertFalse(Files.exists(gone), gone + " is still there");
         }
         assertTrue(Files.exists(young), "another machine may still write it");
-        assertTrue(Files.exists(node), "a store is the harness's");
+        assertTrue(Files.exists(node), "a store is the engine's");
         before.removeIf(path -> path.startsWith(run.resolve("cells/b/.work")) || leftovers.contains(path));
         assertEquals(before, tree(run));
         assertEquals(List.of(), inArchive(clean()));

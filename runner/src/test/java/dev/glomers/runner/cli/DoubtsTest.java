@@ -35,12 +35,12 @@ final class DoubtsTest {
 
         assertEquals(
                 "! " + file
-                        + ":3:26: node.command[1]: found \"–-nemesis\" among the node's arguments, where the harness"
-                        + " does not see it; write options: {nemesis: partition} for the harness",
+                        + ":3:26: node.command[1]: found \"–-nemesis\" among the node's arguments, where the engine"
+                        + " does not see it; write options: {nemesis: partition} for the engine",
                 run.err().lines().findFirst().orElse(""));
         Run archived = Archive.read(Archive.open(results).runs().get(0));
-        String warning = "the node's argument –-nemesis reached only the node, not the harness; write"
-                + " options: {nemesis: partition} for the harness";
+        String warning = "the node's argument –-nemesis reached only the node, not the engine; write"
+                + " options: {nemesis: partition} for the engine";
         List<String> warnings = CellWarning.texts(archived.cells().get(0).warnings());
         assertEquals(warning, warnings.get(0));
         assertTrue(

@@ -24,7 +24,7 @@ class ExplanationsIT {
     private static final Path MUTED_NODE =
             Path.of("core/src/test/resources/nodes/mutes-itself.py").toAbsolutePath();
     private static final Path SERVERS = CASES.resolve("servers-never-start");
-    private static final String MISSING = "The checkers found no error, but evidence is missing. ";
+    private static final String MISSING = "The checkers found no error, but the test is inconclusive. ";
     private static final String ABSENT = MISSING + "Nodes n1 and n2 served no client: 0 of ";
 
     @TempDir

@@ -141,7 +141,7 @@ class FunctionsIT {
                 "--results",
                 directory + "/results");
 
-        assertTrue(shrunk.out().contains("trials: 1 op, 0 lines of faults"), shrunk::toString);
+        assertTrue(shrunk.out().contains("trials: 1 op, 0 fault events"), shrunk::toString);
     }
 
     @Test

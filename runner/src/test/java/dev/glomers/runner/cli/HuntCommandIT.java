@@ -73,7 +73,7 @@ final class HuntCommandIT {
     void eachFindIsMadeSmall() throws IOException {
         String wrong = echo("verdict: valid").replace("node: echo", "node: unique-ids");
         Printed printed = hunt(wrong, "--seeds", "3", "--jobs", "1");
-        assertTrue(printed.out().contains("\n    Shrunk to 1 op, 0 lines of faults"), printed.out());
+        assertTrue(printed.out().contains("\n    Shrunk to 1 op, 0 fault events"), printed.out());
         assertEquals(1, scenarios().size());
         Path scenario = scenarios().get(0);
         assertTrue(printed.out().contains("glomers replay " + scenario), printed.out());

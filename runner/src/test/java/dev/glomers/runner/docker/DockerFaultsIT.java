@@ -165,7 +165,7 @@ final class DockerFaultsIT {
     void aHarnessThatTheKernelKillsIsToldAsThatAndItsHistoryIsJudgedByUs() throws Exception {
         // Like a Maelstrom that has written its history, and then takes more than the container may have.
         Command.Ended ended = glomers("""
-                question: What if the kernel kills the harness?
+                question: What if the kernel kills the engine?
                 workload: echo
                 memory: {harness: 64 MiB, nodes: 64 MiB}
                 options: {node-count: 1, time-limit: 3, rate: 10}
@@ -174,7 +174,7 @@ final class DockerFaultsIT {
 
         CellRecord cell = run().cells().get(0);
         assertEquals(CellStatus.OUT_OF_MEMORY, cell.status(), ended.output());
-        assertTrue(cell.explanation().contains("so the harness was killed"), cell.explanation());
+        assertTrue(cell.explanation().contains("so the engine was killed"), cell.explanation());
         assertTrue(
                 cell.explanation().contains("A second opinion from Glomers' checkers (version "), cell.explanation());
         assertTrue(cell.explanation().endsWith(": valid."), cell.explanation());
@@ -196,7 +196,7 @@ final class DockerFaultsIT {
                 options: {node-count: 1, time-limit: 3}
                 """).run().expect(2);
 
-        assertTrue(ended.output().contains("found 900 GiB for the harness"), ended.output());
+        assertTrue(ended.output().contains("found 900 GiB for the engine"), ended.output());
         assertTrue(ended.output().contains("expected no more than the "), ended.output());
         assertTrue(Archive.open(folder.resolve("results")).runs().isEmpty(), ended.output());
     }

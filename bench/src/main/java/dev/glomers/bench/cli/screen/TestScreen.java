@@ -171,7 +171,7 @@ public final class TestScreen implements TestProgress {
         if (validity == Validity.VALID && !result.isValid()) {
             return result.hasFoundNothing()
                     ? "No errors found, but a fault never affected a node. ಠ~ಠ"
-                    : "No errors found, but evidence is missing. ಠ~ಠ";
+                    : "No errors found, but the test is inconclusive. ಠ~ಠ";
         }
         return switch (validity) {
             case VALID -> "Everything looks good! ヽ(‘ー`)ノ";

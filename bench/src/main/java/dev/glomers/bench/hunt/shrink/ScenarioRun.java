@@ -100,7 +100,7 @@ public record ScenarioRun(TestPlan plan, Scenario scenario) {
         String ops = plan.workload().clientProgram().isPresent()
                 ? "all ops that the client's program chooses"
                 : Plural.of(ops(), "op");
-        return ops + ", " + Plural.of(faults(), "line") + " of faults, "
+        return ops + ", " + Plural.of(faults(), "fault event") + ", "
                 + Plural.of(plan.nodes().size(), "node") + ", " + Plural.of(plan.concurrency(), "client");
     }
 

@@ -20,6 +20,6 @@ public final class MachineLimits {
 
     /** Why the harness could not go on, and the fix, if this error of the operating system is about one of its limits. */
     public static Optional<String> ofHarness(String error) {
-        return explain(error).map(limit -> "The harness could not go on, and no node is the cause: " + limit + ".");
+        return explain(error).map(limit -> "The engine could not go on, and no node is the cause: " + limit + ".");
     }
 }

@@ -93,8 +93,7 @@ public final class CellObservations {
         for (String fault :
                 formerMisses.keySet().stream().flatMap(List::stream).distinct().toList()) {
             Obligation owed = new Obligation(Obligation.Kind.FAULT, fault);
-            Observation missed =
-                    Observation.notTested(owed, fault + " never affected a node in a test with evidence", "");
+            Observation missed = Observation.notTested(owed, fault + " never affected a node in a conclusive test", "");
             formerMisses.forEach((misses, count) ->
                     all.merge(misses.contains(fault) ? missed : Observation.passed(owed), count, Count::plus));
         }

@@ -48,10 +48,10 @@ public enum CellStatus implements Labeled {
             case VALID, INVALID, UNKNOWN ->
                 metric.needsFaults()
                         ? "there was nothing to recover from; add when: {nemesis: partition}, or the faults that you test, to the limit"
-                        : "the harness reported none";
+                        : "the engine reported none";
             case HUNG -> "a node hung";
             case CRASHED -> "the test crashed";
-            case OUT_OF_MEMORY -> "the harness ran out of memory";
+            case OUT_OF_MEMORY -> "the engine ran out of memory";
             case TIMED_OUT -> "the test timed out";
             case UNREADABLE -> "the results can't be read";
             case NOT_BUILT -> "the node was not built";

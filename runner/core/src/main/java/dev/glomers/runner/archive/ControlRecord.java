@@ -57,7 +57,7 @@ public record ControlRecord(String cell, Outcome outcome, String detail) {
 
     /** The line that every screen shows. */
     public String describe() {
-        return "Control: "
+        return "Self-test: "
                 + switch (outcome) {
                     case NOTICED ->
                         "Glomers lost data on purpose in the configuration %s, and the workload noticed (%s)."

@@ -23,9 +23,8 @@ public record HuntEvidence(long testsWithoutEvidence, long ops, long okOps) {
 
     /** Whole sentences; empty if nothing was counted. */
     public String describe() {
-        String without = testsWithoutEvidence == 0
-                ? ""
-                : Plural.of(testsWithoutEvidence, "test") + " had too little evidence to pass or fail. ";
+        String without =
+                testsWithoutEvidence == 0 ? "" : Plural.of(testsWithoutEvidence, "test") + " ended inconclusively. ";
         return (without + (ops == 0 ? "" : okShare() + " of all ops succeeded.")).strip();
     }
 }

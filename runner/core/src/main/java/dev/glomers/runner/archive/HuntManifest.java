@@ -189,7 +189,7 @@ public record HuntManifest(
             long undecided = evidence.testsWithoutEvidence();
             return news
                     + (known == 0 ? "" : ", " + known + " known")
-                    + (undecided == 0 ? "" : ", " + undecided + " without evidence");
+                    + (undecided == 0 ? "" : ", " + undecided + " inconclusive");
         }
     }
 

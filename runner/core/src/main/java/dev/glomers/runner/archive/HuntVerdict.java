@@ -158,7 +158,7 @@ public final class HuntVerdict {
             if (item.status() != Status.NOT_TESTED && mostlyLacksEvidence()) {
                 return item.as(
                         Status.NOT_TESTED,
-                        "%s of %s tests had no evidence, so they may hide a failure"
+                        "%s of %s tests were inconclusive, so they may hide a failure"
                                 .formatted(countWithoutEvidence(), tally.testCount()),
                         "remove the reason why they had none");
             }
@@ -226,12 +226,11 @@ public final class HuntVerdict {
             Observation seen = decisive.get(obligation);
             if (seen == null) {
                 return needingMoreTests(
-                        item,
-                        tally.testCount() == 0 ? "no test has finished" : "no test with evidence has covered this");
+                        item, tally.testCount() == 0 ? "no test has finished" : "no conclusive test has covered this");
             }
             CellObservations.Count count = Objects.requireNonNull(counts.get(seen));
             String ifSuspect = seen.advice().isEmpty()
-                    ? "examine that test, since no other one can clear the suspicion"
+                    ? "examine that test, since passing tests do not make up for it"
                     : seen.advice();
             HuntItem decided = switch (seen.outcome()) {
                 case NOT_TESTED -> notTested(item, seen);

@@ -367,7 +367,7 @@ public final class DockerEngine implements Engine {
         }
         String why = "the container ran out of its " + maelstrom.memory().whole() + " MiB of memory";
         if (isKilled) {
-            String fix = ", so the harness was killed; --node-memory allows its nodes more";
+            String fix = ", so the engine was killed; --node-memory allows its nodes more";
             return new HarnessOutcome.OutOfMemory(why + fix, store);
         }
         // The kernel killed a node, and the harness continued.

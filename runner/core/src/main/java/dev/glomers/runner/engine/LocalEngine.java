@@ -159,7 +159,7 @@ public final class LocalEngine implements Engine {
     }
 
     private static HarnessOutcome outcome(int exitCode, Attempt attempt) {
-        String killed = "SIGKILL ended the harness, as the kernel does when memory is short; --jobs 1 leaves more"
+        String killed = "SIGKILL ended the engine, as the kernel does when memory is short; --jobs 1 leaves more"
                 + " to each test";
         return exitCode == Maelstrom.EXIT_KILLED
                 ? new HarnessOutcome.OutOfMemory(killed, attempt.store())

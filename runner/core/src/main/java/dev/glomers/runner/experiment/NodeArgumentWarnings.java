@@ -46,7 +46,7 @@ final class NodeArgumentWarnings {
     }
 
     private static void warn(Yaml.Position position, String found, String fix) {
-        position.warn("\"" + found + "\" among the node's arguments, where the harness does not see it", fix);
+        position.warn("\"" + found + "\" among the node's arguments, where the engine does not see it", fix);
     }
 
     /** The same for the arguments that a node got, a sentence each. */
@@ -55,7 +55,7 @@ final class NodeArgumentWarnings {
                 .boxed()
                 .flatMap(i -> fix(arguments, i).stream()
                         .map(fix -> "the node's argument " + arguments.get(i)
-                                + " reached only the node, not the harness; " + fix))
+                                + " reached only the node, not the engine; " + fix))
                 .toList();
     }
 
@@ -71,6 +71,6 @@ final class NodeArgumentWarnings {
 
     private static String fix(OptionWords.Meant meant, String value) {
         String given = meant.value().isEmpty() ? value : meant.value().substring(1);
-        return "write options: {" + meant.name() + (given.isEmpty() ? "" : ": " + given) + "} for the harness";
+        return "write options: {" + meant.name() + (given.isEmpty() ? "" : ": " + given) + "} for the engine";
     }
 }

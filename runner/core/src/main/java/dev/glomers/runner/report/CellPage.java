@@ -132,7 +132,7 @@ public record CellPage(
             case UNKNOWN -> "Unknown: the checkers could not tell.";
             case HUNG -> "The test fails: a node stopped answering.";
             case CRASHED -> "There is no verdict: the test crashed.";
-            case OUT_OF_MEMORY -> "There is no verdict: the harness ran out of memory.";
+            case OUT_OF_MEMORY -> "There is no verdict: the engine ran out of memory.";
             case TIMED_OUT -> "There is no verdict: the test was killed at its time limit.";
             case UNREADABLE -> "There is no verdict: the results can't be read.";
             case NOT_BUILT -> "Not run: the node could not be built.";

@@ -483,16 +483,16 @@ final class ProblemsTest {
                 doubts(START + "expectations: {msgs-per-op: 30}\n"));
         String command = "question: q\nworkload: echo\nnode: {command: [/bin/sh, %s]%s}\n";
         assertEquals(
-                "x.yaml:3:27: node.command[1]: found \"--node-count\" among the node's arguments, where the harness"
-                        + " does not see it; write options: {node-count: 2} for the harness",
+                "x.yaml:3:27: node.command[1]: found \"--node-count\" among the node's arguments, where the engine"
+                        + " does not see it; write options: {node-count: 2} for the engine",
                 doubts(command.formatted("--node-count, 2", "")));
         assertEquals(
-                "x.yaml:3:27: node.command[1]: found \"–-nemesis\" among the node's arguments, where the harness does"
-                        + " not see it; write options: {nemesis: partition} for the harness",
+                "x.yaml:3:27: node.command[1]: found \"–-nemesis\" among the node's arguments, where the engine does"
+                        + " not see it; write options: {nemesis: partition} for the engine",
                 doubts(command.formatted("–-nemesis, partition", "")));
         assertEquals(
-                "x.yaml:3:38: node.args.rate: found \"rate\" among the node's arguments, where the harness does not"
-                        + " see it; write options: {rate: 5} for the harness",
+                "x.yaml:3:38: node.args.rate: found \"rate\" among the node's arguments, where the engine does not"
+                        + " see it; write options: {rate: 5} for the engine",
                 doubts(command.formatted("x", ", args: {rate: 5}")));
         assertEquals("", doubts(command.formatted("-c, rate, echo", ", args: {fan-out: 5}")));
     }

@@ -98,7 +98,7 @@ final class GradingTest {
     @Test
     void aFigureThatIsMissingDoesNotHideOneThatIsOverItsLimit() {
         assertEquals(
-                "msgs-per-op is 31, expected < 30. There is no value for stable-latency.max because the harness"
+                "msgs-per-op is 31, expected < 30. There is no value for stable-latency.max because the engine"
                         + " reported none.",
                 explanation(CellStatus.VALID, "", Map.of("msgs-per-op", 31.0, "stable-latency.p50", 12.0)));
     }

@@ -127,7 +127,7 @@ final class RetriesTest {
         CellRecord cell = run(new Script("cut", "crash", "fail", "fail"), 3);
 
         assertEquals(CellStatus.CRASHED, cell.status());
-        assertTrue(cell.explanation().startsWith("The harness crashed with exit code 255"), cell.explanation());
+        assertTrue(cell.explanation().startsWith("The engine crashed with exit code 255"), cell.explanation());
         assertEquals(4, cell.tries());
         assertEquals(
                 List.of("This is try 2 of 4, which says more about the nodes than the later ones; tries/ has them"
@@ -185,7 +185,7 @@ final class RetriesTest {
         assertEquals(CellStatus.OUT_OF_MEMORY, cell.status());
         assertTrue(
                 cell.explanation()
-                        .startsWith("Out of memory: the container ran out of its 64 MiB of memory, so the harness was"
+                        .startsWith("Out of memory: the container ran out of its 64 MiB of memory, so the engine was"
                                 + " killed."),
                 cell.explanation());
         assertTrue(
@@ -237,9 +237,9 @@ final class RetriesTest {
                         .endsWith(" run begins: all of 1 tests, on scripted (scripted 1; r); seed 0; no command line"),
                 log.get(0));
         assertTrue(log.get(1).contains(" test begins: a=1: test -w echo"), log.get(1));
-        assertTrue(log.get(2).contains(" try 1 failed: a=1: crashed: The harness crashed"), log.get(2));
+        assertTrue(log.get(2).contains(" try 1 failed: a=1: crashed: The engine crashed"), log.get(2));
         assertTrue(log.get(2).endsWith("; read cells/a=1/tries/1/console.txt"), log.get(2));
-        assertTrue(log.get(3).contains(" test ends: a=1: crashed: The harness crashed"), log.get(3));
+        assertTrue(log.get(3).contains(" test ends: a=1: crashed: The engine crashed"), log.get(3));
         assertTrue(log.get(3).endsWith("; read cells/a=1/console.txt"), log.get(3));
         assertTrue(log.get(4).endsWith(" run ends: 0 met, 0 missed, 0 not run"), log.get(4));
     }

@@ -50,7 +50,7 @@ final class Script implements FakeEngine.Behaviour {
             case "eat" -> {
                 writeHistory(store);
                 yield new HarnessOutcome.OutOfMemory(
-                        "the container ran out of its 64 MiB of memory, so the harness was killed", Optional.of(store));
+                        "the container ran out of its 64 MiB of memory, so the engine was killed", Optional.of(store));
             }
             case "cut" -> FakeEngine.ended(store, 0, "{:valid? tru");
             case "invalid" -> FakeEngine.ended(store, 1, "{:valid? false}");

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "show", description = """
                 Show the results of one run or hunt.
 
-                The command prints the experiment's question, the harness and the versions, the result of each test,
+                The command prints the experiment's question, the engine and the versions, the result of each test,
                 and the path of the report.
                 """, footer = """
                 glomers show gossip-glomers

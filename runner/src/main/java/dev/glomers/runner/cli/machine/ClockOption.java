@@ -71,7 +71,7 @@ public final class ClockOption {
             return new Choice(RunClock.REAL, "");
         }
         Optional<String> problem =
-                isBench ? Optional.of("this harness is the simulator") : problem(engine, cells, tracer, problemOfNodes);
+                isBench ? Optional.of("this engine is the simulator") : problem(engine, cells, tracer, problemOfNodes);
         if (problem.isPresent() && clock == Clock.virtual) {
             throw UserError.ofMachine("--clock virtual: " + problem.get() + "\n    use --clock real, or auto");
         }

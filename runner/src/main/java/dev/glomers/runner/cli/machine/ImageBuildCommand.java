@@ -54,7 +54,7 @@ public final class ImageBuildCommand extends GlomersCommand {
     @Option(
             names = "--target",
             paramLabel = "HARNESS",
-            description = "Put this harness into the image: `maelstrom`, or `bench` for the simulator." + DEFAULT)
+            description = "Put this engine into the image: `maelstrom`, or `bench` for the simulator." + DEFAULT)
     private Target target = Target.maelstrom;
 
     @Option(

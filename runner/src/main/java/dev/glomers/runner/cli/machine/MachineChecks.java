@@ -91,7 +91,7 @@ public final class MachineChecks {
                         unlimited.isEmpty()
                                 ? "the daemon can limit everything that a test uses"
                                 : "the daemon can't limit " + unlimited
-                                        + ", so a node may starve the harness and other programs; docker info says"
+                                        + ", so a node may starve the engine and other programs; docker info says"
                                         + " what the kernel lacks"));
     }
 
@@ -124,11 +124,11 @@ public final class MachineChecks {
     /** {@code a cell may use 5.8 GiB, including 3 GiB for the harness's heap and 2 GiB for its nodes} */
     public static String share(MemoryLimits limits) {
         return "a test may use " + Mebibytes.show(limits.whole()) + ", including " + Mebibytes.show(limits.harness())
-                + " for the harness's heap and " + Mebibytes.show(limits.nodes()) + " for its nodes";
+                + " for the engine's heap and " + Mebibytes.show(limits.nodes()) + " for its nodes";
     }
 
     static Check cores(int cores, String fix) {
-        String problem = ", which the harness and the nodes share, so latencies include the harness's work: " + fix;
+        String problem = ", which the engine and the nodes share, so latencies include the engine's work: " + fix;
         return new Check("cores", cores > 1, Integer.toString(cores), problem);
     }
 

@@ -15,7 +15,7 @@ final class MemoryOption {
     @Option(
             names = "--harness-memory",
             paramLabel = "SIZE",
-            description = "With the engines `docker` and `local`, give the harness of each test a heap of this"
+            description = "With the engines `docker` and `local`, give each test's Maelstrom a heap of this"
                     + " size, such as `4GiB`. Default: the experiment's setting, or else three eighths of"
                     + " the machine's memory.")
     private @Nullable String harness;
@@ -32,7 +32,7 @@ final class MemoryOption {
         Optional<Long> wantedNodes = nodes == null ? request.nodes() : parse("--node-memory", nodes);
         MemoryLimits limits = share.with(wantedHarness.orElse(share.harness()), wantedNodes.orElse(share.nodes()));
         if ((wantedHarness.isPresent() || wantedNodes.isPresent()) && !limits.fits()) {
-            throw new UserError("memory: found " + Mebibytes.show(limits.harness()) + " for the harness and "
+            throw new UserError("memory: found " + Mebibytes.show(limits.harness()) + " for the engine and "
                     + Mebibytes.show(limits.nodes()) + " for its nodes, so a test uses up to "
                     + Mebibytes.show(limits.whole()) + "; expected no more than the "
                     + Mebibytes.show(limits.machine()) + " that "

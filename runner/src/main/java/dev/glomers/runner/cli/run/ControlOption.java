@@ -21,7 +21,7 @@ final class ControlOption {
             paramLabel = "last|only|off",
             description =
                     "Choose when Glomers loses data on purpose, to show whether the workload would notice. With `last`,"
-                            + " a passing hunt with crashes ends with one such control, which does not change the exit code. With"
+                            + " a passing hunt with crashes ends with one such self-test, which does not change the exit code. With"
                             + " `only`, each configuration with crashes gets one in place of the hunt, and the exit code is 4 unless all"
                             + " of them notice. Default: `last`.")
     private String when = "last";
@@ -40,7 +40,7 @@ final class ControlOption {
         UserError.require(
                 !candidates.isEmpty(),
                 "--control",
-                "no configuration that can have a control",
+                "no configuration that can have a self-test",
                 "one that should pass with the fault kill or power-failure, on the simulator in virtual time");
         return ShutdownGuard.during(this::stop, () -> {
             boolean areAllNoticed = true;

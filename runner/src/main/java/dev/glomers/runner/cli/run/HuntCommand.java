@@ -227,7 +227,7 @@ public final class HuntCommand extends SearchCommand {
 
     private static String describeBudget(HuntRun.Limits limits) {
         String time = Timing.show(limits.budget()) + (limits.isCpuBudget() ? " of CPU time" : "");
-        return limits.finishesChecklist() ? time + " or as long as the checklist needs" : "at most " + time;
+        return limits.finishesChecklist() ? time + " or as long as full coverage needs" : "at most " + time;
     }
 
     /** An entry with a wrong name accepts no failure, so it is no reason to refuse the hunt. */
@@ -402,7 +402,7 @@ public final class HuntCommand extends SearchCommand {
         public void expects(long tests, Duration time) {
             if (time.compareTo(NOTICEABLE_WAIT) >= 0) {
                 line.clear();
-                terminal.text("The checklist needs at least " + Plural.of(tests, "more test")
+                terminal.text("Full coverage needs at least " + Plural.of(tests, "more test")
                         + ", which should take about " + Timing.show(time) + ".");
             }
         }
@@ -410,7 +410,7 @@ public final class HuntCommand extends SearchCommand {
         @Override
         public void finishesChecklist(long testsLeft) {
             line.clear();
-            terminal.text("The hunt goes on, since its checklist needs at least " + Plural.of(testsLeft, "more test")
+            terminal.text("The hunt goes on, since full coverage needs at least " + Plural.of(testsLeft, "more test")
                     + ", including any that is running. --budget sets a firm limit.");
         }
 
@@ -443,7 +443,7 @@ public final class HuntCommand extends SearchCommand {
                                     coverage.with(WriteCoverage.Status.NOT_TESTED)
                                             .size(),
                                     "write") + " not tested";
-            return Plural.of(tests, "test") + ", " + failed + " failed, checklist " + progress.testedItems() + "/"
+            return Plural.of(tests, "test") + ", " + failed + " failed, coverage " + progress.testedItems() + "/"
                     + progress.items() + untested + TimeLeft.clause(progress.timeLeft());
         }
 

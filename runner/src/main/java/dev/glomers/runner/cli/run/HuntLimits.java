@@ -37,7 +37,7 @@ final class HuntLimits {
             description =
                     "Stop the hunt after this time, such as `90s`, `5m` or `1h`. With `-cpu`, as in `10m-cpu`, it is"
                             + " the CPU time of Glomers and all nodes. The hunt still finishes its first test, and shrinking comes on top: see --shrink-budget. Default: `"
-                            + DEFAULT_BUDGET + "`, or as long as the hunt needs for its checklist.")
+                            + DEFAULT_BUDGET + "`, or as long as the hunt needs for full coverage.")
     private @Nullable String budget;
 
     @Option(

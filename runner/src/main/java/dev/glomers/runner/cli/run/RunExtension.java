@@ -116,7 +116,7 @@ final class RunExtension {
     RunWriter begin(RunManifest planned, List<Cell> cells, Engine engine, RunOptions options) {
         RunManifest run = Archive.manifest(directory());
         if (!run.harness().equals(planned.harness()) || run.clock() != planned.clock()) {
-            throw new UserError("it had another harness or clock than is available now");
+            throw new UserError("it had another engine or clock than is available now");
         }
         if (!planned.plan().containsAll(run.plan())) {
             throw new UserError("the parameters of its tests have changed");

@@ -83,7 +83,7 @@ public record HuntScreen(Terminal terminal, HuntRecord hunt, boolean isVerbose) 
         }
         if (hunt.evidence().testsWithoutEvidence() > 0) {
             columns.add(figure(
-                    "without evidence", tally -> Long.toString(tally.evidence().testsWithoutEvidence())));
+                    "inconclusive", tally -> Long.toString(tally.evidence().testsWithoutEvidence())));
         }
         if (hunt.evidence().ops() > 0) {
             columns.add(figure("ops that succeeded", tally -> tally.evidence().okShare()));

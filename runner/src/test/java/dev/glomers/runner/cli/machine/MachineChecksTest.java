@@ -24,7 +24,7 @@ final class MachineChecksTest {
         MemoryLimits memoryLimits = MemoryLimits.shareOf(8192);
 
         assertEquals(
-                "8 GiB, 6 GiB free; a test may use 5.8 GiB, including 3 GiB for the harness's heap and 2 GiB for its"
+                "8 GiB, 6 GiB free; a test may use 5.8 GiB, including 3 GiB for the engine's heap and 2 GiB for its"
                         + " nodes",
                 MachineChecks.memory(memoryLimits, OptionalLong.of(6 * 1024)).text());
         assertTrue(MachineChecks.memory(memoryLimits, OptionalLong.empty()).good());
@@ -74,10 +74,10 @@ final class MachineChecksTest {
                 List.of(
                         "memory: 2 GiB; Maelstrom with 25 nodes needs about 3 GiB: give the daemon's machine more, or"
                                 + " run an example node on --engine simulator, in virtual time",
-                        "cores: 1, which the harness and the nodes share, so latencies include the harness's work:"
+                        "cores: 1, which the engine and the nodes share, so latencies include the engine's work:"
                                 + " give the daemon's machine more, or run an example node on --engine simulator, in"
                                 + " virtual time",
-                        "limits: the daemon can't limit swap, processes, so a node may starve the harness and other"
+                        "limits: the daemon can't limit swap, processes, so a node may starve the engine and other"
                                 + " programs; docker info says what the kernel lacks"),
                 MachineChecks.daemon(small, MemoryLimits.shareOf(small)).stream()
                         .map(MachineChecks.Check::warning)

@@ -49,7 +49,7 @@ final class MemoryOptionTest {
     void moreThanThereIsIsRefusedWithWhatThereIs() {
         UserError error = assertThrows(UserError.class, () -> memory(MemoryRequest.NONE, "--harness-memory", "14 GiB"));
 
-        assertTrue(error.text().contains("found 14 GiB for the harness and 4 GiB for its nodes"), error::text);
+        assertTrue(error.text().contains("found 14 GiB for the engine and 4 GiB for its nodes"), error::text);
         assertTrue(error.text().contains("expected no more than the 16 GiB that this machine has"), error::text);
     }
 }

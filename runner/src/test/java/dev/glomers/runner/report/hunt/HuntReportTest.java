@@ -99,7 +99,7 @@ final class HuntReportTest {
                 Archive.open(folder), SampleHunts.manifest(SampleCells.START, null, "a"), List.of(starved));
 
         assertTrue(HuntRecord.read(hunt).cells().get(0).rate().isEmpty());
-        assertTrue(page(hunt).contains("1 test had too little evidence to pass or fail. 5 % of all ops succeeded."));
+        assertTrue(page(hunt).contains("1 test ended inconclusively. 5 % of all ops succeeded."));
         assertFalse(page(hunt).contains("sign good"));
         assertEquals(ExitCode.NOT_JUDGED, ExitCode.of(HuntRecord.read(hunt)));
         assertTrue(Files.readString(hunt.resolve("hunt.json")).matches("(?s).*\"testsWithoutEvidence\" ?: 1.*"));
@@ -209,7 +209,7 @@ final class HuntReportTest {
                 List.of(passing, observing(2, Observation.notTested(Obligation.VERDICT, "it starved", "feed it"))),
                 "a");
         assertEquals(ExitCode.MET, ExitCode.of(passed));
-        assertTrue(page(passed.directory()).contains("No evidence in seed 2: it starved. Hint: feed it."));
+        assertTrue(page(passed.directory()).contains("Inconclusive with seed 2: it starved. Hint: feed it."));
         assertUndecidedEverywhere(
                 hunt(List.of(passing, observing(2, Observation.suspect(add, "it stayed down", ""))), "a"),
                 "it stayed down");
@@ -257,7 +257,8 @@ final class HuntReportTest {
                         observing(3, Observation.notTested(Obligation.VERDICT, "n1 says that it starved", ""))),
                 "a");
         assertEquals(
-                List.of("No evidence in seed 3: n1 says that it starved."), new ChecklistText(hunt).withoutEvidence());
+                List.of("Inconclusive with seed 3: n1 says that it starved."),
+                new ChecklistText(hunt).withoutEvidence());
     }
 
     @Test
@@ -267,7 +268,7 @@ final class HuntReportTest {
                 .mapToObj(seed -> observing(seed, seed <= 3 ? Observation.passed(Obligation.VERDICT) : starved))
                 .toList();
         assertEquals(ExitCode.MET, ExitCode.of(hunt(tests.subList(0, 9), "a")));
-        assertUndecidedEverywhere(hunt(tests, "a"), "7 of 10 tests had no evidence");
+        assertUndecidedEverywhere(hunt(tests, "a"), "7 of 10 tests were inconclusive");
     }
 
     @Test

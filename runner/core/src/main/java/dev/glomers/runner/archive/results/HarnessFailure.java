@@ -23,7 +23,7 @@ public record HarnessFailure(CellStatus status, String explanation) {
     }
 
     public static HarnessFailure refusal(String reason) {
-        return new HarnessFailure(CellStatus.CRASHED, "The harness refused its arguments: " + reason);
+        return new HarnessFailure(CellStatus.CRASHED, "The engine refused its arguments: " + reason);
     }
 
     /** @param hasHistory whether the last operation had completed */
@@ -31,12 +31,12 @@ public record HarnessFailure(CellStatus status, String explanation) {
         String when = hasHistory ? "in its analysis" : "before the test had ended";
         return new HarnessFailure(
                 CellStatus.OUT_OF_MEMORY,
-                "The harness ran out of memory " + when + "; --harness-memory gives it a larger heap.");
+                "The engine ran out of memory " + when + "; --harness-memory gives it a larger heap.");
     }
 
     /** @param reason the harness's own words, if it gave any */
     public static HarnessFailure crash(int exitCode, Optional<String> reason) {
-        String crashed = "The harness crashed with exit code " + exitCode;
+        String crashed = "The engine crashed with exit code " + exitCode;
         return new HarnessFailure(
                 CellStatus.CRASHED,
                 reason.map(words -> MachineLimits.ofHarness(words).orElse(crashed + ": " + words))

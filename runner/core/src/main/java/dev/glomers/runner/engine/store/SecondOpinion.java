@@ -93,7 +93,7 @@ public final class SecondOpinion {
                 : result.with(new CellWarning(
                         Kind.OTHER_VERDICT,
                         "Glomers' checkers reach a different verdict (" + JUDGE + "): " + describe(ours.get())
-                                + " The harness said " + said(theirs) + "."));
+                                + " The engine said " + said(theirs) + "."));
     }
 
     private static CellResult notJudged(CellResult result, String why) {

@@ -68,7 +68,7 @@ public final class StoreReader {
         }
         return run.hasResults()
                 ? checked(OptionalInt.of(exitCode))
-                : unreadable("The harness ended with exit code " + exitCode + " and left no results.edn.");
+                : unreadable("The engine ended with exit code " + exitCode + " and left no results.edn.");
     }
 
     /** For a test whose exit code is unknown. */

@@ -28,7 +28,7 @@ record CellComparison(CellGroup base, CellGroup other) {
         }
         CellRecord cell = group.first();
         if (EvidenceExpectation.isMissedBy(cell)) {
-            return cell.status().label() + ", evidence missing";
+            return cell.status().label() + ", inconclusive";
         }
         if (ReplayRecord.isExpectationMissedBy(cell)) {
             return cell.status().label() + ", not reproducible";

@@ -101,7 +101,7 @@ record Comparability(RunManifest base, RunManifest other) {
         } else if (!withFaults.isEmpty() && harnessesDiffer()) {
             // The bench draws the same faults from a seed on both clocks.
             notes.add("Tests with a nemesis had different faults in the two runs, because " + causeOfDifferentFaults()
-                    + ". With --faults-from, the simulator plays Maelstrom's.");
+                    + ". With --faults-from, the simulator replays Maelstrom's.");
         }
         return notes;
     }
@@ -117,7 +117,7 @@ record Comparability(RunManifest base, RunManifest other) {
     private String causeOfShortLatencies() {
         return has(RunClock.REAL)
                 ? "on the real clock they depend on the machine"
-                : "each harness adds its own small delay to a message";
+                : "each engine adds its own small delay to a message";
     }
 
     private String causeOfDifferentFaults() {
@@ -125,6 +125,6 @@ record Comparability(RunManifest base, RunManifest other) {
                 .anyMatch(run -> !RunClock.isOfBench(run) && RunClock.of(run) != RunClock.VIRTUAL);
         return isUnseeded
                 ? "Maelstrom has no seed on the real clock"
-                : "each harness chooses different faults from the same seed";
+                : "each engine chooses different faults from the same seed";
     }
 }

@@ -45,7 +45,7 @@ public record ChecklistText(HuntRecord hunt, HuntVerdict verdict) {
                 : " Tried %s of %s."
                         .formatted(
                                 pairs.size() - count(pairs, Status.NOT_TESTED), Plural.of(pairs.size(), "other pair"));
-        return "Checklist: %s of %s passed%s.%s"
+        return "Coverage: %s of %s passed%s.%s"
                 .formatted(count(owed, Status.PASSED), Plural.of(owed.size(), "item"), others, ofPairs);
     }
 
@@ -179,7 +179,7 @@ public record ChecklistText(HuntRecord hunt, HuntVerdict verdict) {
                 .map(this::describe)
                 .collect(Collectors.toCollection(ArrayList::new));
         if (causes.size() > MAX_NAMED) {
-            lines.add("plays.csv says why the other tests had no evidence.");
+            lines.add("plays.csv says why the other tests were inconclusive.");
         }
         return lines;
     }
@@ -188,7 +188,7 @@ public record ChecklistText(HuntRecord hunt, HuntVerdict verdict) {
         String first = "seed " + cause.count.firstSeed() + (hunt.cells().size() == 1 ? "" : " of " + cause.cell);
         String tests = cause.count.tests() == 1 ? first : cause.count.tests() + " tests, such as " + first;
         return SafeText.visible(
-                Sentences.withHint("No evidence in " + tests + ": " + cause.example.reason(), cause.example.advice())
+                Sentences.withHint("Inconclusive with " + tests + ": " + cause.example.reason(), cause.example.advice())
                         .text()
                         .replace('\n', ' '));
     }

@@ -103,7 +103,7 @@ public record HuntReport(
         RowPanel panel = RowPanel.of(new Axis("% of tests", Scale.over(measurements, false)), rows);
         String caption = CellRecord.DEFINITION + " The line is the 95 % confidence"
                 + " interval of its failure rate. A hunt that stopped because it had found enough failures"
-                + " overestimates the rate. Tests without evidence do not count.";
+                + " overestimates the rate. Inconclusive tests do not count.";
         return rows.isEmpty() ? null : new Picture("", title, Chart.of(title, LEGEND, List.of(panel)), caption);
     }
 

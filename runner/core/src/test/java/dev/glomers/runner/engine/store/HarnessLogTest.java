@@ -52,7 +52,7 @@ final class HarnessLogTest {
                                 + " network.\n"
                                 + "Fix: send only to clients that have sent a request, and to nodes and services.\n"
                                 + "It sent: {\"src\":\"n0\",\"dest\":\"n7\",\"body\":{\"type\":\"hello\"}}. All later output was ignored.",
-                        "Node n1 was muted after 2.5 s: it printed a line that made the harness fail:"
+                        "Node n1 was muted after 2.5 s: it printed a line that made the engine fail:"
                                 + " \"java.lang.ClassCastException: class a cannot be cast to class b\".\n"
                                 + "Fix: print messages of the form {\"src\": ..., \"dest\": ..., \"body\": {...}}.\n"
                                 + "All later output was ignored."),

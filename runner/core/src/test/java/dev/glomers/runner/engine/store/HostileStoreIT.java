@@ -118,6 +118,6 @@ final class HostileStoreIT {
 
         CellResult findings = new StoreReader(Optional.empty(), folder.resolve("console.txt")).read(254);
 
-        assertEquals("The harness refused its arguments: " + "x".repeat(300) + "…", findings.explanation());
+        assertEquals("The engine refused its arguments: " + "x".repeat(300) + "…", findings.explanation());
     }
 }

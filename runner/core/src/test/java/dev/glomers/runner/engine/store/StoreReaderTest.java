@@ -112,7 +112,7 @@ final class StoreReaderTest {
     void theOnlyLineOfAHarnessIsQuoted(@TempDir Path folder) throws IOException {
         Path console = Files.writeString(folder.resolve("console.txt"), "\nCan't play that\n");
         assertEquals(
-                "The harness crashed with exit code 255: Can't play that",
+                "The engine crashed with exit code 255: Can't play that",
                 new StoreReader(Optional.empty(), console).read(255).explanation());
     }
 
@@ -206,7 +206,7 @@ final class StoreReaderTest {
     @Test
     void aRefusedArgumentIsQuoted() throws Exception {
         assertEquals(
-                "The harness refused its arguments: Unknown option: \"--nope\"",
+                "The engine refused its arguments: Unknown option: \"--nope\"",
                 read("availability-bad-option", 254).explanation());
     }
 
@@ -260,13 +260,13 @@ final class StoreReaderTest {
         assertTrue(new StoreReader(Optional.of(folder), console)
                 .read(3)
                 .explanation()
-                .startsWith("The harness ran out of memory before the test had ended; --harness-memory"));
+                .startsWith("The engine ran out of memory before the test had ended; --harness-memory"));
 
         Files.writeString(folder.resolve("history.edn"), "{:type :invoke, :f :echo, :process 0, :time 1, :index 0}\n");
         assertTrue(new StoreReader(Optional.of(folder), console)
                 .read(3)
                 .explanation()
-                .startsWith("The harness ran out of memory in its analysis; --harness-memory"));
+                .startsWith("The engine ran out of memory in its analysis; --harness-memory"));
     }
 
     @Test
@@ -306,7 +306,7 @@ final class StoreReaderTest {
                 "2024-11-27 23:18:22,267{GMT}\tWARN\t[jepsen test runner] jepsen.core: Test crashed!\n"
                         + "java.nio.file.DirectoryNotEmptyException: store/current\n\tat a.b(c:1)\n");
         assertEquals(
-                "The harness crashed with exit code 255: DirectoryNotEmptyException: store/current",
+                "The engine crashed with exit code 255: DirectoryNotEmptyException: store/current",
                 new StoreReader(Optional.of(folder), folder.resolve("console.txt"))
                         .read(255)
                         .explanation());

@@ -61,7 +61,7 @@ final class ComparabilityTest {
 
         assertEquals(0, report.regressions());
         for (String text : List.of(report.as(Format.TEXT), report.as(Format.MARKDOWN))) {
-            assertTrue(text.contains("each harness chooses different faults from the same seed"), text);
+            assertTrue(text.contains("each engine chooses different faults from the same seed"), text);
             assertTrue(text.contains("adds its own small delay to a message"), text);
             for (String untrue : List.of("machine", "processor", "no seed", "not seeded", "✗")) {
                 assertFalse(text.contains(untrue), text);

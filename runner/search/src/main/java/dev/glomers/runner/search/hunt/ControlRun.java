@@ -85,14 +85,14 @@ public final class ControlRun {
         try {
             return task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            return Control.Result.undecided("the control did not end within " + Timing.show(limit));
+            return Control.Result.undecided("the self-test did not end within " + Timing.show(limit));
         } catch (ExecutionException e) {
             return Control.Result.undecided("the simulator failed ("
                     + String.valueOf(e.getCause()).lines().findFirst().orElse("") + ")");
         } catch (InterruptedException | CancellationException e) {
             // The hunt still has to write its report, which an interrupted thread could not do.
             isStopped = true;
-            return Control.Result.undecided("the control was interrupted");
+            return Control.Result.undecided("the self-test was interrupted");
         } finally {
             TestThreads.stop(thread);
         }

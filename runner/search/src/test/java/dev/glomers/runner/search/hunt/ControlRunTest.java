@@ -33,7 +33,7 @@ final class ControlRunTest {
             run.stop();
             return endless();
         });
-        assertEquals(Control.Result.undecided("the control was interrupted"), result);
+        assertEquals(Control.Result.undecided("the self-test was interrupted"), result);
         assertFalse(Thread.currentThread().isInterrupted());
     }
 
