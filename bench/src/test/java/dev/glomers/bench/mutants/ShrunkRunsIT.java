@@ -10,6 +10,8 @@ import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.session.Status;
 import dev.glomers.bench.session.recording.Recording;
+import dev.glomers.bench.simulation.Outcome;
+import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.text.Warning;
 import java.nio.file.Path;
 import java.util.List;
@@ -95,7 +97,13 @@ class ShrunkRunsIT {
                         .toList(),
                 written::text);
         assertEquals(Status.INVALID, wrong.status());
-        failure.mutant().twin().run(smallest).assertValid();
+        Outcome corrected = failure.mutant().twin().run(smallest);
+        // The smallest split brain has two nodes. Neither is a majority, so correct nodes refuse every request.
+        boolean refusesAll =
+                corrected.history().clientOps().allMatch(op -> op.type() == OpType.INVOKE || op.type() == OpType.FAIL);
+        if (!refusesAll || corrected.status() != Status.UNKNOWN) {
+            corrected.assertValid();
+        }
     }
 
     @ParameterizedTest(name = "{0}")
