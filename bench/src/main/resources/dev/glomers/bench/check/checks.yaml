@@ -316,8 +316,8 @@ checks:
     summary: Each request has its side effect exactly once.
     guarantee: >-
       Each acknowledged request has exactly one effect, an indeterminate request has at most one, and a failed request
-      has none. A typical effect is a payment, which a [mock](../application.md#mock-a-dependency) can record. An
-      effect that a refund has [undone](workload.md#undoing-an-effect) does not count.
+      has none. A typical effect is a payment, which a [mock](application.md#mock-a-dependency) can record. An
+      effect that a refund has [undone](workload-file.md#undoing-an-effect) does not count.
     values: >-
       Each `request` sends a different value, such as `$unique`. `effects` returns a list that has this value once for
       each effect. It can be a request or the route of a mock.

@@ -2,12 +2,10 @@ package dev.glomers.runner.manual;
 
 import static dev.glomers.runner.cli.help.Markup.code;
 
-import dev.glomers.bench.cli.Bench;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.support.yaml.KeyTable;
 import dev.glomers.bench.workload.Workloads;
-import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.help.Catalog;
 import dev.glomers.runner.cli.help.Descriptions;
@@ -15,7 +13,6 @@ import dev.glomers.runner.cli.help.FaultEntries;
 import dev.glomers.runner.cli.help.KeyEntries;
 import dev.glomers.runner.cli.help.Markup;
 import dev.glomers.runner.cli.help.OptionEntries;
-import dev.glomers.runner.cli.help.ResultEntries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,14 +58,10 @@ final class GeneratedTablesTest {
             case "faults.md" -> faults();
             case "node-protocol.md" -> workloads();
             case "options" -> options();
-            case "metrics" -> metrics();
             case "statuses" -> meanings("status");
             case "grades" -> meanings("grade");
-            case "warnings" -> meanings("warning");
             case "assumptions" -> meanings("assumption");
             case "exit codes" -> exitCodes(ExitCode.meanings());
-            case "bench exit codes" ->
-                exitCodes(Bench.commandLine().getCommandSpec().usageMessage().exitCodeList());
             default ->
                 keys(KeyEntries.tables().stream()
                         .filter(table -> table.name().equals(name))
@@ -133,13 +126,6 @@ final class GeneratedTablesTest {
                         Workloads.isOnlyOurs(name) ? "no" : "yes",
                         code(workloads.get(name).text("node"))));
         return table(rows, "workload", "what must hold", "on Maelstrom", "example node");
-    }
-
-    private static String metrics() {
-        Stream<List<String>> rows = Stream.of(Metric.values())
-                .map(metric ->
-                        List.of(code(metric.label()), ResultEntries.unit(metric), summary("metric." + metric.label())));
-        return table(rows, "metric", "unit", "meaning");
     }
 
     private static String meanings(String qualifier) {

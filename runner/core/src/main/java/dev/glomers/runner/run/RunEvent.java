@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** An event of a run. The components of each record are the keys in {@code --log-format json}: docs/results.md. */
+/** An event of a run. The components of each record are the keys in {@code --log-format json}: output-1.schema.json. */
 public sealed interface RunEvent {
     /** {@code cell-began} */
     default String event() {

@@ -17,7 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Converts runs and hunts for {@code --format json}: docs/results.md has the keys. */
+/** Converts runs and hunts for {@code --format json}: output-1.schema.json has the keys. */
 public final class ArchiveAsJson {
     /** For all JSON that commands print. Keys are in the order in which they are declared. */
     public static final JsonMapper MAPPER = JsonMapper.builder()
