@@ -59,6 +59,7 @@ final class CommandsInDocumentsIT {
         }
         script("bin/chmod", "exit 0");
         script("mvnw", "exit 0");
+        script("bin/mvn", "exit 0");
         for (String tool : List.of("basename", "cat", "date")) {
             script("bin/" + tool, "PATH=/usr/bin:/bin exec " + tool + " \"$@\"");
         }
