@@ -15,6 +15,9 @@ const icon = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 16 16"><path 
 
 const published = [...read('results/README.md').matchAll(/\]\(([\w-]+\/\w+)\/report\.md\)/g)].map(([, run]) => `results/${run}`)
 
+/** The Markdown in these directories is no part of the site, so links to it lead to the repository. */
+const sources = ['bench', 'checkers', 'docker', 'runner']
+
 /** An address of a heading, as GitHub has it. */
 const slugify = (heading) =>
   heading
@@ -30,12 +33,12 @@ function linkOnSite(link, page) {
   if (published.includes(dirname(target)) && path.endsWith('/report.md')) {
     return { href: path.replace(/md$/, 'html'), target: '_self' }
   }
-  if (path.endsWith('.md')) {
+  if (path.endsWith('.md') && !sources.includes(target.split('/')[0])) {
     return { href: path.replace(/README\.md$/, 'index.md') + anchor }
   }
   const file = join(project, target)
   const kind = existsSync(file) && statSync(file).isDirectory() ? 'tree' : 'blob'
-  return { href: `${repository}/${kind}/HEAD/${target}` }
+  return { href: `${repository}/${kind}/HEAD/${target}${anchor}` }
 }
 
 function asGitHubShowsIt(md) {
@@ -81,7 +84,7 @@ export default {
   base,
   srcDir: project,
   // The reports of runs, in results/EXPERIMENT/RUN, are no pages of VitePress. See docs/site/build.
-  srcExclude: ['{.*,bench,checkers,docker,runner,store,target}/**', 'node/{src,target}/**', 'results/*/*/**/*.md'],
+  srcExclude: [`{.*,${sources.join(',')},store,target}/**`, 'node/{src,target}/**', 'results/*/*/**/*.md'],
   outDir: join(project, 'target/site'),
   cacheDir: join(here, '../node_modules/.cache'),
   rewrites: (page) => page.replace(/README\.md$/, 'index.md'),
