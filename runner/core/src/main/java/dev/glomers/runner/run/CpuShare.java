@@ -88,7 +88,8 @@ public final class CpuShare {
 
     /**
      * Estimates how much heap Maelstrom needs for a cell, in MiB. This is a safe guess, based on 0.2.4 at rate 1,000
-     * for 20 s, and kafka for 60 s; see the sizes in results/measurements.md. The checkers keep the history in
+     * for 20 s, and kafka for 60 s. In 20 s, kafka and g-set needed about 2 GiB, broadcast on 25 nodes 1 GiB,
+     * txn-list-append 0.6 GiB, and txn-rw-register, lin-kv and unique-ids 0.3 GiB. The checkers keep the history in
      * memory, and kafka's keep several copies. A read of a set is as long as the set, so such a history grows with the
      * square of the ops.
      */
