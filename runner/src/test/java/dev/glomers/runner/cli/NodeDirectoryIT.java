@@ -159,6 +159,20 @@ final class NodeDirectoryIT {
     }
 
     @Test
+    void eachProgramThatIsNamedForAChallengeIsTested() throws IOException {
+        node("echo.py", ECHO);
+        node("echo_faster.py", "{'echo': {'echo': 'wrong'}}");
+
+        Said said = run(List.of("--quick"), "--only", "1");
+
+        assertEquals(ExitCode.MISSED.code(), said.exitCode(), said.text());
+        assertTrue(said.text().contains("program=echo.py: valid"), said.text());
+        assertTrue(said.text().contains("program=echo_faster.py: invalid"), said.text());
+        assertEquals(
+                0, run(List.of("--quick"), "--cell", "1-echo,program=echo.py").exitCode());
+    }
+
+    @Test
     void aTieStopsNoOtherChallenge() throws IOException {
         node("echo", ECHO);
         node("old-broadcast", BROADCAST);

@@ -28,12 +28,23 @@ public record OwnNodes(Experiment experiment, List<LeftOut> leftOut) {
         }
     }
 
+    /** One of the nodes for a cell. If a cell has several, each runs in a copy of the cell whose id has this name. */
+    public record Variant(String name, NodeSpec node) {
+        public static List<Variant> only(NodeSpec node) {
+            return List.of(new Variant("", node));
+        }
+    }
+
     /** @param twin the id of the equal cell that runs; empty if no node is for this cell */
     public record LeftOut(Cell cell, Optional<String> twin) {}
 
     /** The experiment with these nodes. */
     public static OwnNodes in(Experiment experiment, List<Replacement> nodes) {
-        return in(experiment, cell -> forCell(cell, nodes).map(Replacement::node));
+        return in(
+                experiment,
+                cell -> forCell(cell, nodes)
+                        .map(each -> Variant.only(each.node()))
+                        .orElse(List.of()));
     }
 
     /** The node for a cell. The longest challenge that matches the cell wins, and of two equal ones the last. */
@@ -44,23 +55,24 @@ public record OwnNodes(Experiment experiment, List<LeftOut> leftOut) {
                         next.challenge().length() < best.challenge().length() ? best : next);
     }
 
-    /** The experiment with the node that a function chooses for each cell. */
-    public static OwnNodes in(Experiment experiment, Function<Cell, Optional<NodeSpec>> nodeOf) {
+    /** The experiment with the nodes that a function chooses for each cell. */
+    public static OwnNodes in(Experiment experiment, Function<Cell, List<Variant>> nodesOf) {
         Map<String, Cell> cells = new LinkedHashMap<>();
         List<LeftOut> leftOut = new ArrayList<>();
         Map<List<Object>, Cell> seen = new LinkedHashMap<>();
         for (Cell cell : experiment.cells()) {
-            Optional<NodeSpec> node = nodeOf.apply(cell);
-            if (node.isEmpty()) {
+            List<Variant> variants = nodesOf.apply(cell);
+            if (variants.isEmpty()) {
                 leftOut.add(new LeftOut(cell, Optional.empty()));
-                continue;
             }
-            Cell own = with(cell, node.get());
-            Cell twin = seen.putIfAbsent(test(own), own);
-            if (twin == null) {
-                cells.putIfAbsent(own.id(), own);
-            } else if (!twin.id().equals(own.id())) {
-                leftOut.add(new LeftOut(own, Optional.of(twin.id())));
+            for (Variant variant : variants) {
+                Cell own = named(with(cell, variant.node()), variant.name());
+                Cell twin = seen.putIfAbsent(test(own), own);
+                if (twin == null) {
+                    cells.putIfAbsent(own.id(), own);
+                } else if (!twin.id().equals(own.id())) {
+                    leftOut.add(new LeftOut(own, Optional.of(twin.id())));
+                }
             }
         }
         String labels = cells.values().stream()
@@ -76,7 +88,8 @@ public record OwnNodes(Experiment experiment, List<LeftOut> leftOut) {
     private static List<Object> test(Cell cell) {
         String repeat = cell.parameters().getOrDefault("repeat", "");
         String challenge = Cell.challengeOf(cell.name());
-        return List.of(challenge, cell.workload(), cell.options(), cell.expectations(), cell.seed(), repeat);
+        String variant = cell.parameters().getOrDefault(Parameters.PROGRAM, "");
+        return List.of(challenge, variant, cell.workload(), cell.options(), cell.expectations(), cell.seed(), repeat);
     }
 
     /** The wanted cells that don't run, a sentence for each reason. */
@@ -120,6 +133,16 @@ public record OwnNodes(Experiment experiment, List<LeftOut> leftOut) {
                 set(Cell::id).to(newId),
                 set(Cell::node).to(node),
                 set(Cell::parameters).to(parameters));
+    }
+
+    private static Cell named(Cell cell, String variant) {
+        if (variant.isEmpty()) {
+            return cell;
+        }
+        SortedMap<String, String> parameters = new TreeMap<>(Map.of(Parameters.PROGRAM, variant));
+        String id = Cell.idOf(cell.id(), parameters, "");
+        parameters.putAll(cell.parameters());
+        return copy(cell, set(Cell::id).to(id), set(Cell::parameters).to(parameters));
     }
 
     private static boolean isOfHarness(Cell cell, String parameter) {

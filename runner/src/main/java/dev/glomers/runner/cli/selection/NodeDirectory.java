@@ -7,6 +7,7 @@ import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.NodeSpec;
+import dev.glomers.runner.experiment.OwnNodes.Variant;
 import dev.glomers.runner.experiment.discovery.Assignment;
 import dev.glomers.runner.experiment.discovery.Challenge;
 import dev.glomers.runner.experiment.discovery.NoNode;
@@ -88,7 +89,7 @@ public record NodeDirectory(String text, Path directory, NodeFiles files, Probes
     }
 
     /** Returns the nodes by the ids of the cells. A cell without a program is missing. */
-    Map<String, NodeSpec> assign(NodeSpec.Command named, List<Cell> wanted, List<Cell> all) {
+    Map<String, List<Variant>> assign(NodeSpec.Command named, List<Cell> wanted, List<Cell> all) {
         requireNodes();
         out.accept("Found " + Plural.of(files.nodes().size(), "node program") + " in " + shown(directory)
                 + (DryRun.isActive()
@@ -111,20 +112,42 @@ public record NodeDirectory(String text, Path directory, NodeFiles files, Probes
                 .filter(files.nodes()::contains)
                 .forEach(program -> out.accept("A probe of " + relative(program) + " did not end within "
                         + Probes.LIMIT.toSeconds() + " s, so the program may support more workloads than were found."));
-        if (!DryRun.isActive() && chosen.values().stream().noneMatch(programs -> programs.size() == 1)) {
+        List<List<Path>> variants = chosen.entrySet().stream()
+                .filter(each -> assignment.areVariants(each.getValue(), each.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
+        if (!DryRun.isActive()
+                && variants.isEmpty()
+                && chosen.values().stream().noneMatch(programs -> programs.size() == 1)) {
             refuseTies(chosen);
         }
-        Map<String, NodeSpec> byCell = new LinkedHashMap<>();
+        Map<String, List<Variant>> byCell = new LinkedHashMap<>();
         chosen.forEach((challenge, programs) -> {
             if (!programs.isEmpty()) {
-                NodeSpec node = programs.size() == 1 || DryRun.isActive()
-                        ? nodeOf(named, programs.get(0))
-                        : undecided(challenge, programs);
-                challenge.cells().forEach(cell -> byCell.put(cell.id(), node));
+                List<Variant> nodes =
+                        variants.contains(programs) ? eachOf(named, programs) : oneOf(named, programs, challenge);
+                challenge.cells().forEach(cell -> byCell.put(cell.id(), nodes));
             }
         });
-        print(chosen);
+        print(chosen, variants);
         return byCell;
+    }
+
+    private List<Variant> eachOf(NodeSpec.Command named, List<Path> programs) {
+        boolean namesDiffer =
+                programs.stream().map(Path::getFileName).distinct().count() == programs.size();
+        return programs.stream()
+                .map(program -> new Variant(
+                        namesDiffer ? String.valueOf(program.getFileName()) : relative(program),
+                        nodeOf(named, program)))
+                .toList();
+    }
+
+    private List<Variant> oneOf(NodeSpec.Command named, List<Path> programs, Challenge challenge) {
+        return Variant.only(
+                programs.size() == 1 || DryRun.isActive()
+                        ? nodeOf(named, programs.get(0))
+                        : undecided(challenge, programs));
     }
 
     private NodeSpec nodeOf(NodeSpec.Command named, Path program) {
@@ -160,7 +183,7 @@ public record NodeDirectory(String text, Path directory, NodeFiles files, Probes
         return lines;
     }
 
-    private void print(Map<Challenge, List<Path>> chosen) {
+    private void print(Map<Challenge, List<Path>> chosen, List<List<Path>> variants) {
         Map<List<Path>, String> labels = labels(chosen);
         String missing = labels.remove(List.of());
         if (labels.isEmpty()) {
@@ -172,7 +195,9 @@ public record NodeDirectory(String text, Path directory, NodeFiles files, Probes
         int width = labels.values().stream().mapToInt(String::length).max().orElse(0);
         out.accept("The programs for the challenges:");
         labels.forEach((programs, label) -> out.accept("  " + label + " ".repeat(width - label.length() + 2)
-                + programs.stream().map(this::relative).collect(Collectors.joining(" or "))));
+                + programs.stream()
+                        .map(this::relative)
+                        .collect(Collectors.joining(variants.contains(programs) ? " and " : " or "))));
         if (missing != null) {
             out.accept("Skipped, because no program was found for them: " + missing + ". To name one, add "
                     + flag(firstId(chosen), "PATH") + ".");

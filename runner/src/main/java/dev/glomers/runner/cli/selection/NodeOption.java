@@ -10,6 +10,7 @@ import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.NodeSetup;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.experiment.OwnNodes;
+import dev.glomers.runner.experiment.OwnNodes.Variant;
 import dev.glomers.runner.experiment.discovery.Challenge;
 import dev.glomers.runner.experiment.discovery.NodeFiles;
 import dev.glomers.runner.experiment.discovery.Probes;
@@ -132,7 +133,7 @@ public final class NodeOption {
         List<OwnNodes.Replacement> all = given.stream().map(Given::node).toList();
         Function<Cell, Optional<OwnNodes.Replacement>> named = cell -> OwnNodes.forCell(cell, all);
         List<Cell> picked = selection.beforeReplacement(experiment);
-        Map<String, NodeSpec> found = new HashMap<>();
+        Map<String, List<Variant>> found = new HashMap<>();
         for (List<Given> ofFlag : CellGroup.by(given, Given::text).values()) {
             List<OwnNodes.Replacement> its = ofFlag.stream().map(Given::node).toList();
             List<Cell> covered = experiment.cells().stream()
@@ -154,7 +155,7 @@ public final class NodeOption {
                 ", ", Challenge.of(skipped).stream().map(Challenge::label).toList());
         String question = experiment.question() + (skipped.isEmpty() ? "" : " (no program for " + challenges + ")");
         return OwnNodes.in(
-                experiment.with(experiment.name(), question, cells), cell -> Optional.ofNullable(found.get(cell.id())));
+                experiment.with(experiment.name(), question, cells), cell -> found.getOrDefault(cell.id(), List.of()));
     }
 
     /**
@@ -162,10 +163,10 @@ public final class NodeOption {
      *
      * @param wanted the cells that will run; nothing is built or started for the others
      */
-    private Map<String, NodeSpec> nodesOf(
+    private Map<String, List<Variant>> nodesOf(
             Given flag, List<Cell> covered, List<Cell> wanted, Experiment experiment, Consumer<String> out) {
         NodeSpec.Command named = flag.node().node();
-        Map<String, NodeSpec> found = new HashMap<>();
+        Map<String, List<Variant>> found = new HashMap<>();
         if (wanted.isEmpty() && Projects.isIndirect(named.executable())) {
             return found;
         }
@@ -178,7 +179,7 @@ public final class NodeOption {
             NodeSpec.Command node = directory.isPresent()
                     ? directory.get().only(named, Optional.empty())
                     : runnable(flag.text(), named);
-            covered.forEach(cell -> found.put(cell.id(), node));
+            covered.forEach(cell -> found.put(cell.id(), Variant.only(node)));
         }
         return found;
     }

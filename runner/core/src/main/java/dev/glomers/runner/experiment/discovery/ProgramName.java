@@ -14,9 +14,9 @@ import java.util.regex.Pattern;
  */
 record ProgramName(String path) {
     private static final Pattern WORD = Pattern.compile("[A-Z]?[a-z]+|[A-Z]+(?![a-z])");
-    /** {@code 3d}, {@code 03-d}, {@code challenge3de} */
+    /** {@code 3d}, {@code 03-d}, {@code challenge3de}, and {@code 5c2} for a second solution of 5c */
     private static final Pattern NUMBERED =
-            Pattern.compile("(?<![0-9])0*([0-9]{1,3})(?:[-_./]?([a-f]{1,6})(?![a-z0-9]))?(?![0-9])");
+            Pattern.compile("(?<![0-9])0*([0-9]{1,3})(?:[-_./]?([a-f]{1,6})(?=[0-9]?(?![a-z0-9]))|(?![0-9]))");
 
     /** The {@code 3b} of {@code Challenge3bBroadcast}. */
     private static final Pattern ID_BEFORE_WORD = Pattern.compile("[0-9][a-fA-F](?=[A-Z][a-z])");

@@ -58,6 +58,7 @@ final class ProgramNameTest {
         "Challenge3bBroadcast, 3b, ID",
         "Challenge3Broadcast, 3b, WORKLOAD",
         "cmd/broadcastb, 3b, ID",
+        "5C2-kafka, 5c, ID",
         "main, 1, NONE"
     })
     void aPathSaysWhichChallengeItsProgramIsFor(String path, String id, ProgramName.Fit expected) {
