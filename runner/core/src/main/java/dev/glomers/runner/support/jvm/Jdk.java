@@ -1,10 +1,8 @@
 package dev.glomers.runner.support.jvm;
 
-import dev.glomers.runner.archive.IfReadable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -61,10 +59,12 @@ public record Jdk(Path home, int release) {
 
     private static Path defaultHome() {
         Path java = JavaCommand.executable();
-        return IfReadable.<Path>get(java::toRealPath)
-                .orElse(java)
-                .resolve("../..")
-                .normalize();
+        try {
+            return java.toRealPath().resolve("../..").normalize();
+        } catch (IOException e) {
+            // The build will say that it cannot start Java.
+            return java;
+        }
     }
 
     private static List<Path> installed() {
@@ -76,21 +76,27 @@ public record Jdk(Path home, int release) {
 
     /** The directories that may be JDKs: those in Maven's file of toolchains, and the entries of some locations. */
     static List<Path> homesIn(Path toolchains, List<Path> locations) {
-        List<Path> homes = new ArrayList<>();
-        IfReadable.get(() -> Jsoup.parse(toolchains, null, "", Parser.xmlParser())
-                        .select("jdkHome")
-                        .eachText())
-                .orElse(List.of())
-                .forEach(home -> homes.add(Path.of(home)));
-        for (Path location : locations) {
-            IfReadable.get(() -> entries(location)).ifPresent(homes::addAll);
-        }
-        return homes;
+        return Stream.concat(
+                        listedIn(toolchains).stream(),
+                        locations.stream().flatMap(location -> entries(location).stream()))
+                .toList();
     }
 
-    private static List<Path> entries(Path directory) throws IOException {
+    private static List<Path> listedIn(Path toolchains) {
+        try {
+            return Jsoup.parse(toolchains, null, "", Parser.xmlParser()).select("jdkHome").stream()
+                    .map(home -> Path.of(home.text()))
+                    .toList();
+        } catch (IOException e) {
+            return List.of();
+        }
+    }
+
+    private static List<Path> entries(Path directory) {
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.sorted().toList();
+        } catch (IOException e) {
+            return List.of();
         }
     }
 
