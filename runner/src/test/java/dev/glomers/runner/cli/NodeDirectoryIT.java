@@ -228,6 +228,7 @@ final class NodeDirectoryIT {
 
         assertEquals(ExitCode.MISSED.code(), said.exitCode(), said.text());
         assertTrue(said.text().contains(error), said.text());
+        assertTrue(said.text().contains(name + " answered no workload"), said.text());
         assertEquals(0, run(List.of("--quick"), "--only", "1").exitCode());
     }
 

@@ -130,7 +130,15 @@ public record NodeDirectory(String text, Path directory, NodeFiles files, Probes
             }
         });
         print(chosen, variants);
+        files.nodes().stream().filter(probes::hasAnsweredNothing).findFirst().ifPresent(this::printHowToSelectWorkload);
         return byCell;
+    }
+
+    /** Some solvers have one program for all challenges, which does nothing until it is told its workload. */
+    private void printHowToSelectWorkload(Path program) {
+        out.accept(relative(program) + " answered no workload. If an argument selects its workload, pass it as in "
+                + "--node \"3=" + shown(program)
+                + " broadcast\". If an option of the compiler does, add --build COMMAND.");
     }
 
     private List<Variant> eachOf(NodeSpec.Command named, List<Path> programs) {

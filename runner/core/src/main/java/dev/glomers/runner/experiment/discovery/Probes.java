@@ -114,6 +114,12 @@ public final class Probes {
         return answersNone(all);
     }
 
+    /** Whether the program was asked about every workload, and answered none. */
+    public boolean hasAnsweredNothing(Path program) {
+        return Workloads.names().stream()
+                .allMatch(workload -> answers.get(new Question(program, workload)) == Answer.NONE);
+    }
+
     private boolean answersNone(List<Question> questions) {
         return questions.stream().allMatch(question -> answer(question) == Answer.NONE);
     }
