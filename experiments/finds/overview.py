@@ -34,7 +34,7 @@ def name_with_links(system: HuntedSystem) -> str:
 
 
 def table_of_systems(systems: list[HuntedSystem]) -> str:
-    header = "| system | version | faults | lines | tests | CPU time | false alarms | finds |\n|---|---|---|--:|--:|--:|--:|--:|\n"
+    header = "| system | version | faults | lines | tests | CPU time | false alarms | bugs |\n|---|---|---|--:|--:|--:|--:|--:|\n"
     rows = []
     for system in systems:
         if (hunts := system.hunts) and not system.cluster:
@@ -45,8 +45,8 @@ def table_of_systems(systems: list[HuntedSystem]) -> str:
 
 
 def table_of_clusters(systems: list[HuntedSystem]) -> str:
-    header = "| cluster | version | faults | operator's actions | lines | CPU time | tests | with evidence "
-    header += "| false alarms | control | finds |\n|---|---|---|---|--:|--:|--:|--:|--:|---|--:|\n"
+    header = "| cluster | version | faults | operator's actions | lines | CPU time | tests | conclusive "
+    header += "| false alarms | self-test | bugs |\n|---|---|---|---|--:|--:|--:|--:|--:|---|--:|\n"
     rows = []
     for system in systems:
         if (hunts := system.hunts) and (cluster := system.cluster):
