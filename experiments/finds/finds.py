@@ -18,7 +18,7 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(PROJECT / "experiments/servers/corpus"))
 from hunted import FINDS, LIBRARIES, PAGES, BadFile, Find, HuntedSystem, read_hunted_system, read_hunted_systems  # noqa: E402
 from overview import disagreements, overview  # noqa: E402
-from systems import NotInstalled  # noqa: E402
+from systems import NotInstalled, debian_version  # noqa: E402
 
 PASSED, FAILED, BAD_INPUT, COULD_NOT_RUN, INTERRUPTED = 0, 1, 2, 3, 130
 # A history also depends on the machine's runtimes and paths, so a scenario may need another seed than its own.
@@ -99,6 +99,23 @@ def show(names: list[str], attempt: Callable[[Find, Workplace], bool], glomers: 
     return exit_code
 
 
+def missing_debian_packages() -> list[str]:
+    packages = {package for system in read_hunted_systems() if system.finds for package in system.debian}
+    return sorted(package for package in packages if not debian_version(package))
+
+
+def install_all() -> int:
+    exit_code = PASSED
+    for system in read_hunted_systems():
+        try:
+            if system.finds:
+                system.install()
+        except NotInstalled as error:
+            print(f"{system.title} is not installed. {error}", file=sys.stderr)
+            exit_code = COULD_NOT_RUN
+    return exit_code
+
+
 def run_in(name: str, command: list[str], glomers: Path) -> int:
     file = FINDS / name / "system.json"
     if not (file.exists() and file.with_name("experiment.yaml").exists()):
@@ -120,6 +137,8 @@ def create_parser() -> argparse.ArgumentParser:
     hunt.add_argument("options", nargs=argparse.REMAINDER)
     execute.add_argument("program")
     execute.add_argument("options", nargs=argparse.REMAINDER)
+    add("debian-packages", help="list the Debian packages that the finds need and this machine lacks")
+    add("install", help="download all other packages now, instead of at each system's first replay")
     add("table", help="write the table in results/finds/README.md")
     add("check", help="check that the directories, the pages and the table agree")
     return parser
@@ -136,6 +155,12 @@ def perform(arguments: argparse.Namespace) -> int:
             return run_in(arguments.system, ["glomers", "hunt", "experiment.yaml", *arguments.options], glomers)
         case "exec":
             return run_in(arguments.system, [arguments.program, *arguments.options], glomers)
+        case "debian-packages":
+            for package in missing_debian_packages():
+                print(package)
+            return PASSED
+        case "install":
+            return install_all()
         case "table":
             (PAGES / "README.md").write_text(overview(read_hunted_systems()))
             return PASSED

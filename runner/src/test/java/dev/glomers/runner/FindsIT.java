@@ -4,7 +4,7 @@ import static dev.glomers.bench.needs.Need.needs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.glomers.bench.needs.Need;
 import java.io.IOException;
@@ -24,6 +24,8 @@ final class FindsIT {
     private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
     private static final String PYTHON = "/usr/bin/python3";
     private static final int COULD_NOT_RUN = 3;
+    /** {@code .ci/run --release} installs all systems and sets this property, so that nothing can skip the replays. */
+    private static final boolean MAY_SKIP = !Boolean.getBoolean("glomers.require-finds");
 
     private record Ended(int exitCode, String output) {}
 
@@ -38,7 +40,9 @@ final class FindsIT {
 
     @BeforeEach
     void needsPython() {
-        needs(Need.PYTHON);
+        if (MAY_SKIP) {
+            needs(Need.PYTHON);
+        }
     }
 
     @Test
@@ -72,11 +76,13 @@ final class FindsIT {
     @Tag("release")
     @Timeout(3600)
     void everyScenarioShowsItsBug() throws Exception {
-        needs(Need.NAMESPACES);
+        if (MAY_SKIP) {
+            needs(Need.NAMESPACES);
+        }
 
         Ended replay = finds(PROJECT, "replay");
 
-        assumeTrue(replay.exitCode() != COULD_NOT_RUN, replay.output());
+        assumeFalse(MAY_SKIP && replay.exitCode() == COULD_NOT_RUN, replay.output());
         assertEquals(0, replay.exitCode(), replay.output());
     }
 }
