@@ -53,7 +53,7 @@ public final class ImageBuildCommand extends GlomersCommand {
 
     @Option(
             names = "--target",
-            paramLabel = "HARNESS",
+            paramLabel = "ENGINE",
             description = "Put this engine into the image: `maelstrom`, or `bench` for the simulator." + DEFAULT)
     private Target target = Target.maelstrom;
 
