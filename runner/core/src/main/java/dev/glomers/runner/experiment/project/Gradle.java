@@ -20,6 +20,13 @@ import tools.jackson.databind.json.JsonMapper;
 final class Gradle implements JvmTool {
     private static final List<String> SETTINGS = List.of("settings.gradle", "settings.gradle.kts");
     private static final String INIT_SCRIPT = "init.gradle";
+
+    /**
+     * Gradle 8 refuses different targets for Kotlin and Java, which projects from the time of Gradle 7 often have. The
+     * difference is harmless here, because the node runs on the JDK that built it.
+     */
+    private static final String OPTIONS = "-q --no-daemon --continue -Pkotlin.jvm.target.validation.mode=warning";
+
     private static final String MODELS = ".model";
     private static final Pattern WRAPPER_VERSION =
             Pattern.compile("(?m)^distributionUrl.*gradle-([0-9]{1,3})\\.([0-9]{1,3})");
@@ -74,8 +81,8 @@ final class Gradle implements JvmTool {
                 .flatMap(script -> newestJava(project.root()))
                 .flatMap(Jdk::insteadOfNewerDefault);
         try {
-            shell.run(project.javaHome(jdk) + project.launcher() + " -q --no-daemon --continue -I " + Project.PROGRAMS
-                    + "/" + INIT_SCRIPT + " " + tasks);
+            shell.run(project.javaHome(jdk) + project.launcher() + " " + OPTIONS + " -I " + Project.PROGRAMS + "/"
+                    + INIT_SCRIPT + " " + tasks);
             return new Compiled(modules(project, model -> true), true);
         } catch (BuildFailedException e) {
             Predicate<Path> isBuilt =
