@@ -54,9 +54,10 @@ cases:
     workload: lin-kv
     node: *raft
     options: {rate: 10, concurrency: 20}
-    matrix: {latency: [10, 50, 100, 200, 500]}
+    # At 500 ms, the outcome hangs on a millisecond, so the last value lies clearly beyond Raft's limit.
+    matrix: {latency: [10, 50, 100, 200, 600]}
     expectations:
-      - {when: {latency: 500}, verdict: invalid}
+      - {when: {latency: 600}, verdict: invalid}
 
   - name: transactions-nodes
     workload: txn-list-append
@@ -80,6 +81,6 @@ cases:
     workload: txn-list-append
     node: *transactions
     options: {rate: 10, concurrency: 20}
-    matrix: {latency: [10, 50, 100, 200, 500]}
+    matrix: {latency: [10, 50, 100, 200, 600]}
     expectations:
-      - {when: {latency: 500}, verdict: invalid}
+      - {when: {latency: 600}, verdict: invalid}
