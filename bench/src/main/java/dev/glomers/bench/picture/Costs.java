@@ -114,7 +114,9 @@ public record Costs(Scene scene, List<Message> messages) {
                 .filter(node -> !node.equals(origin))
                 .flatMap(node -> Stream.ofNullable(arrivals.get(node)))
                 .max(Comparator.comparing(Message::receivedNanos));
-        if (last.isEmpty()) {
+        // The journal may end while the value is on its way, and the last arrival in it is then not the last one.
+        boolean reachedAll = scene.nodes().stream().allMatch(node -> node.equals(origin) || arrivals.containsKey(node));
+        if (last.isEmpty() || !reachedAll) {
             return Optional.empty();
         }
         Map<String, Long> waits = new LinkedHashMap<>();

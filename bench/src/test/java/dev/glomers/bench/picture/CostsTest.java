@@ -58,6 +58,8 @@ class CostsTest {
                         new Scene("demo", "", List.of("n0", "n1", "n2"), 3, Fault.kinds(), history),
                         journal,
                         judged.results()));
+        Scene withUnseenArrival = new Scene("demo", "", List.of("n0", "n1", "n2", "n3"), 4, Fault.kinds(), history);
+        assertEquals(1, Costs.of(withUnseenArrival, journal, judged.results()).size());
     }
 
     @Test
