@@ -91,7 +91,7 @@ public final class NodeProcess implements RunningNode {
         if (!readsStdin) {
             return;
         }
-        byte[] line = message.json();
+        byte[] line = message.stdinLine();
         report.told(line);
         if (unreadInput.add(weight(line))) {
             readsStdin = false;

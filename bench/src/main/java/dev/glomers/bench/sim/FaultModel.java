@@ -19,8 +19,9 @@ public enum FaultModel {
      */
     V3(3),
     /**
-     * Nodes that speak Maelstrom's protocol start one after the other, and their messages arrive up to a millisecond
-     * early, both as on Maelstrom. The first kill comes after some work, and only kills between work count as tested.
+     * Nodes that speak Maelstrom's protocol start one after the other, and their messages have an id and arrive up to a
+     * millisecond early, all as on Maelstrom. The first kill comes after some work, and only kills between work count as
+     * tested.
      */
     V4(4);
 

@@ -55,6 +55,7 @@ public final class Network {
     /** What waits for nodes that were killed, and are not ready yet. */
     private final SortedMap<String, Inbox> kept = new TreeMap<>();
 
+    private long nextMessageId;
     private int maxBacklog;
     private final List<Blockade> blockades = new ArrayList<>();
     private final List<BiFunction<Packet, List<Long>, List<Long>>> faults = new ArrayList<>();
@@ -258,6 +259,9 @@ public final class Network {
                 && !wanted.isReply(packet.message());
         if (wanted != null && isMisfit) {
             awaited.put(packet.dest(), new AwaitedReply(wanted.node, wanted.msgId, packet.message()));
+        }
+        if (connections.faultModel().isAtLeast(FaultModel.V4)) {
+            packet.setId(nextMessageId++);
         }
         transmit(packet, true).forEach(delay -> inbox.put(packet, now + delay));
     }

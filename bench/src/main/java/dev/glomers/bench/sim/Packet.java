@@ -3,6 +3,7 @@ package dev.glomers.bench.sim;
 import dev.glomers.wire.Json;
 import dev.glomers.wire.MalformedLineException;
 import dev.glomers.wire.Message;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,12 +25,15 @@ public final class Packet {
     /** The key that marks a segment in a {@link #logLine}. It is outside the body, where no node can write it. */
     public static final String SEGMENT = "segment";
 
+    private static final long NO_ID = -1;
+
     private final String src;
     private final String dest;
     private byte @Nullable [] json;
     private @Nullable Message message;
     private @Nullable String type;
     private int index = -1;
+    private long id = NO_ID;
     private boolean isShared;
     private Segment.@Nullable Kind segmentKind;
     private boolean isUnreadable;
@@ -124,6 +128,23 @@ public final class Packet {
             json = Json.encode(Objects.requireNonNull(message, "the message was handed over"));
         }
         return json;
+    }
+
+    void setId(long id) {
+        this.id = id;
+    }
+
+    /** What a process reads. Maelstrom's documentation omits the key {@code id}, but it is sent, and some nodes require it. */
+    public byte[] stdinLine() {
+        byte[] plain = json();
+        if (id == NO_ID) {
+            return plain;
+        }
+        byte[] head = ("{\"id\":" + id + ",").getBytes(StandardCharsets.UTF_8);
+        return ByteBuffer.allocate(head.length + plain.length - 1)
+                .put(head)
+                .put(plain, 1, plain.length - 1)
+                .array();
     }
 
     /** The JSON for the test's log. Its last key is the body. */

@@ -172,6 +172,17 @@ final class NodeDirectoryIT {
                 0, run(List.of("--quick"), "--cell", "1-echo,program=echo.py").exitCode());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"virtual", "real"})
+    void aNodeMayRequireTheIdThatMaelstromGivesEachMessage(String clock) throws IOException {
+        needs(Need.VIRTUAL_TIME);
+        node("echo.py", "{'echo': {'echo': body.get('echo')}, int(request['id']): {}}");
+
+        Said said = run(List.of("--quick"), "--only", "1", "--clock", clock);
+
+        assertEquals(0, said.exitCode(), said.text());
+    }
+
     @Test
     void aTieStopsNoOtherChallenge() throws IOException {
         node("echo", ECHO);

@@ -128,7 +128,7 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
 
     @Override
     public void expect(Packet message, long atNanos) {
-        byte[] line = message.json();
+        byte[] line = message.stdinLine();
         if (mayRunAhead() && line.length <= MAX_EARLY_BYTES) {
             aheadUntilNanos = atNanos;
             earlyCommand = send(new TracerCommand.Input(atNanos, line, true));
@@ -180,13 +180,13 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
     public void receive(Packet message) {
         awaitStart();
         receivedMessages++;
-        report.told(message.json());
+        byte[] line = message.stdinLine();
+        report.told(line);
         if (earlyCommand == NO_COMMAND) {
             awaitCompletion(sentCommands);
         }
-        long command = earlyCommand == NO_COMMAND
-                ? send(new TracerCommand.Input(life.nowNanos(), message.json(), false))
-                : earlyCommand;
+        long command =
+                earlyCommand == NO_COMMAND ? send(new TracerCommand.Input(life.nowNanos(), line, false)) : earlyCommand;
         earlyCommand = NO_COMMAND;
         awaitCompletion(command);
     }
