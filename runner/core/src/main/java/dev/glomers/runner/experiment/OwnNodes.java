@@ -135,6 +135,11 @@ public record OwnNodes(Experiment experiment, List<LeftOut> leftOut) {
                 set(Cell::parameters).to(parameters));
     }
 
+    /** Whether a cell tests one of several {@link Variant}s. Other cells have a program or a command, but not both. */
+    public static boolean isVariant(Map<String, String> parameters) {
+        return parameters.containsKey(Parameters.PROGRAM) && parameters.containsKey("command");
+    }
+
     private static Cell named(Cell cell, String variant) {
         if (variant.isEmpty()) {
             return cell;

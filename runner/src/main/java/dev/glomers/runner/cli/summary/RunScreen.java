@@ -22,6 +22,7 @@ import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;
+import dev.glomers.runner.experiment.OwnNodes;
 import dev.glomers.runner.report.FailedTests;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.answer.Answer;
@@ -95,7 +96,10 @@ public record RunScreen(Terminal terminal, Run run) {
 
     private List<String> answer(int room) {
         List<Answer> answers = Answer.of(Variation.of(run));
-        if (answers.isEmpty()) {
+        // A solver with two programs for one challenge still asks for the verdict of each challenge.
+        if (answers.stream()
+                .flatMap(answer -> answer.cells().stream())
+                .allMatch(cell -> OwnNodes.isVariant(cell.parameters()))) {
             return tests(room);
         }
         Answer first = answers.get(0);
