@@ -88,13 +88,36 @@ record AnswerText(Terminal terminal, Answer answer, AnswerTable table, int metri
                 .anyMatch(limit -> !limit.met() && limit.metric().equals(metric.label()));
     }
 
-    /** Leaves out the last rows if it must. The sentences still cover them. */
+    /** Leaves out rows if it must, passing ones first. The sentences still cover them. */
     List<String> lines(int room) {
         List<String> lines = lines();
         for (int kept = Math.min(room, rows.size() - 2); lines.size() > room && kept >= MIN_ROWS; kept--) {
-            lines = new AnswerText(terminal, answer, table, metricCount, rows.subList(0, kept)).lines();
+            lines = new AnswerText(terminal, answer, table, metricCount, mostUrgent(kept)).lines();
         }
         return lines;
+    }
+
+    /** Only the first row of a block names its conditions, so the first row that remains takes them over. */
+    private List<AnswerTable.Row> mostUrgent(int count) {
+        List<Integer> indexes = SummaryTable.mostUrgent(rows, count, AnswerText::urgency);
+        List<AnswerTable.Row> kept = new ArrayList<>();
+        String block = "";
+        for (int index = 0; index < rows.size(); index++) {
+            AnswerTable.Row row = rows.get(index);
+            block = row.block().isEmpty() ? block : row.block();
+            if (indexes.contains(index)) {
+                kept.add(new AnswerTable.Row(block, row.name(), row.mark(), row.entries()));
+                block = "";
+            }
+        }
+        return kept;
+    }
+
+    private static Style urgency(AnswerTable.Row row) {
+        boolean hasFailed = Stream.concat(
+                        Stream.of(row.mark()), row.entries().stream().map(AnswerTable.Entry::mark))
+                .anyMatch(mark -> !mark.isAsExpected() && !mark.isAbsent());
+        return hasFailed ? Style.BAD : Style.GOOD;
     }
 
     List<String> lines() {

@@ -33,6 +33,7 @@ import dev.glomers.runner.report.format.StatusMark;
 import dev.glomers.runner.support.DisplayWidth;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,6 +48,9 @@ public record RunScreen(Terminal terminal, Run run) {
     private static final int LINES = 22;
     /** Warnings may push the screen beyond its size, but not the answer off it. */
     private static final int MIN_ANSWER_LINES = 10;
+
+    /** A table of verdicts with so many rows is never cut: all challenges fit, and a second program for some. */
+    private static final int MAX_UNCUT_ROWS = 24;
 
     private static final int MAX_EXPLAINED = 3;
     private static final int MAX_NAMED = 12;
@@ -123,9 +127,11 @@ public record RunScreen(Terminal terminal, Run run) {
         return lines;
     }
 
-    /** Names as many cases as fit on one line. */
+    /** Names as many cases as fit on one line, those that did not pass first. */
     private String alsoInTheReport(List<CellRecord> cells) {
         List<String> cases = CellGroup.by(cells, CellRecord::name).entrySet().stream()
+                .sorted(Comparator.comparing(
+                        each -> StatusMark.ofAll(each.getValue()).isAsExpected()))
                 .map(each -> StatusMark.ofAll(each.getValue()).sign() + " " + Terminal.printable(each.getKey()))
                 .toList();
         for (int named = cases.size(); named > 0; named--) {
@@ -146,9 +152,13 @@ public record RunScreen(Terminal terminal, Run run) {
     /** Where no case varies anything, the answer is a row for each. */
     private List<String> tests(int room) {
         List<String> lines = new ArrayList<>();
-        int rows = room;
-        while (rows > 0 && !addIfItFits(lines, room, table(rows))) {
-            rows--;
+        if (CellGroup.of(run.cells()).size() <= MAX_UNCUT_ROWS) {
+            lines.addAll(terminal.linesOf(table(MAX_UNCUT_ROWS)));
+        } else {
+            int rows = room;
+            while (rows > 0 && !addIfItFits(lines, room, table(rows))) {
+                rows--;
+            }
         }
         addIfItFits(lines, room, part -> new TestTable(part, run).printMargins());
         return lines;

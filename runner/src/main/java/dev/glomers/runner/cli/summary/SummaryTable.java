@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * A table that fits into the terminal, without empty columns. The spare ones, least important first, go if there is no
@@ -21,10 +22,10 @@ public record SummaryTable<T>(List<Column<T>> columns, List<String> spare) {
     public static final int MAX_ROWS = 60;
     private static final int SHORTEST_NAME = 20;
 
-    /** @param style the style of a row's first cell */
+    /** @param style the style of a row's first cell, which also says how urgent the row is */
     public void print(Terminal terminal, List<T> rows, int maxRows, Function<T, Terminal.Style> style) {
         int width = terminal.columns();
-        List<T> shown = rows.subList(0, Math.min(rows.size(), maxRows));
+        List<T> shown = mostUrgent(rows, maxRows, style).stream().map(rows::get).toList();
         List<Column<T>> kept = new ArrayList<>(columns);
         kept.removeIf(column -> rows.stream().map(column.text()).allMatch(NOTHING::equals));
         for (String title : spare) {
@@ -44,6 +45,21 @@ public record SummaryTable<T>(List<Column<T>> columns, List<String> spare) {
             terminal.println(TextTable.line(row));
         }
         printMore(terminal, rows.size() - shown.size(), "");
+    }
+
+    /** The ascending indexes of the rows to keep. Passing rows are left out first, and failing rows last. */
+    static <T> List<Integer> mostUrgent(List<T> rows, int maxRows, Function<T, Terminal.Style> style) {
+        List<Terminal.Style> styles = rows.stream().map(style).toList();
+        return IntStream.range(0, rows.size())
+                .boxed()
+                .sorted(Comparator.comparingInt(index -> switch (styles.get(index)) {
+                    case BAD -> 0;
+                    case DOUBTFUL -> 1;
+                    default -> 2;
+                }))
+                .limit(maxRows)
+                .sorted()
+                .toList();
     }
 
     /** {@code ... and 3 more, in the report} */

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -205,6 +206,36 @@ final class SummaryTest {
 
         assertTrue(text.contains("▲ 888"), text);
         assertTrue(text.contains("The report has 1 more metric."), text);
+    }
+
+    private String screenWhoseLastTestFails(int count, IntFunction<SampleCells> test) {
+        List<SampleCells> cells = IntStream.rangeClosed(1, count)
+                .mapToObj(number -> {
+                    SampleCells cell =
+                            test.apply(number).with(Metric.MSGS_PER_OP, number).expectValid();
+                    return number == count ? cell.ended(CellStatus.INVALID, 1, "Lost 78.") : cell;
+                })
+                .toList();
+        return String.join("\n", screen(cells, 80)).replaceAll(" +", " ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {22, 40})
+    void onlyALongTableOfVerdictsIsCutAndItKeepsItsFailures(int count) {
+        String text = screenWhoseLastTestFails(
+                count,
+                number -> SampleCells.cell("c" + number).named("c" + number).with(Map.of("workload", "w" + number)));
+
+        assertTrue(text.contains("✗ invalid c" + count), text);
+        assertEquals(count == 40, text.contains("more, in the report"), text);
+    }
+
+    @Test
+    void aSweepThatIsCutKeepsItsFailures() {
+        String text = screenWhoseLastTestFails(40, number -> SampleCells.at(Map.of("batch", "" + number)));
+
+        assertTrue(text.contains("more rows, in the report"), text);
+        assertTrue(text.contains("40 ✗ 1/1"), text);
     }
 
     @Test
