@@ -187,6 +187,19 @@ final class NodeFormsIT {
     }
 
     @Test
+    void aModuleThatFailsToBuildFailsTheRunAlthoughNoTestNeedsIt() throws Exception {
+        new JavaSamples(folder.resolve("echo")).projectWithFakeWrapper();
+        new JavaSamples(folder.resolve("kafka")).projectWithFakeWrapper();
+        Files.writeString(folder.resolve("kafka/mvnw"), "#!/bin/sh\necho missing semicolon; exit 1\n");
+        samples.write("own.yaml", SUITE + "node: {command: ., build: auto}\n");
+
+        String said = glomers(ExitCode.BAD_INPUT, "run own.yaml");
+
+        assertHas("missing semicolon", said);
+        assertHas("No test failed, but a part of the node was not built", said);
+    }
+
+    @Test
     void submissionsAreBuiltOnlyWhenTheTeacherAsks() throws Exception {
         new JavaSamples(folder.resolve("students/ann")).projectWithFakeWrapper();
         for (String nodes : List.of("{from: students/*/}", "{from: students/*/, command: .}", "{ann: students/ann}")) {

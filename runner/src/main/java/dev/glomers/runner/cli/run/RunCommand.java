@@ -178,10 +178,14 @@ public final class RunCommand extends ArchiveCommand {
 
     @Override
     protected ExitCode run() {
-        ExitCode code = isDryRun ? DryRun.during(this::planAndRun) : planAndRun();
+        return isDryRun ? DryRun.during(this::planAndRun) : planAndRun();
+    }
+
+    /** A module that was not built may have no test that fails for it, but the run must not pass. */
+    private ExitCode requireBuiltToPass(ExitCode code) {
         if (code == ExitCode.MET && hasFailedBuild) {
             throw new UserError(
-                    "No test failed, but a part of the node was not built. Repair that part, or name the other programs with --node.");
+                    "No test failed, but a part of the node was not built. Repair that part, or name only the other programs.");
         }
         return code;
     }
@@ -205,7 +209,7 @@ public final class RunCommand extends ArchiveCommand {
         Experiment experiment = faults.applyTo(picked(own.experiment()), archive);
         if (experiment.cells().isEmpty()) {
             terminal().text("Nothing failed when these tests last ran with this node. Without --failed, all run.");
-            return ExitCode.MET;
+            return requireBuiltToPass(ExitCode.MET);
         }
         if (!isDryRun) {
             ImageBuildCommand.offerMissing(engineChoice, experiment.cells(), terminal());
@@ -215,7 +219,7 @@ public final class RunCommand extends ArchiveCommand {
             List<Cell> cells = part.cells();
             if (cells.isEmpty()) {
                 terminal().println("Nothing to run" + part.note() + ": there are fewer tests than shards.");
-                return ExitCode.MET;
+                return requireBuiltToPass(ExitCode.MET);
             }
             if (options.runsTwice()) {
                 requireVirtualTime(cells, chosen.engine());
@@ -380,14 +384,15 @@ public final class RunCommand extends ArchiveCommand {
         ProgressOption.Progress progress = progressOption.isJson()
                 ? new ProgressOption.JsonProgress(out())
                 : new TextProgress(terminal(), time, verbose.isOn());
-        Consumer<RunEvent> events = new RunLog(writer, Clock.systemUTC()).andThen(progress);
+        Consumer<RunEvent> events =
+                new RunLog(writer, Clock.systemUTC()).andThen(progress).andThen(this::noteFailedBuild);
         ExperimentRun run = new ExperimentRun(engine, writer, seed, options, events, Clock.systemUTC());
         run.reportRunningCells();
         Runnable stop = () -> {
             shrink.stop();
             run.stop();
         };
-        return ShutdownGuard.during(stop, () -> {
+        ExitCode code = ShutdownGuard.during(stop, () -> {
             try {
                 events.accept(new RunEvent.RunBegan(writer.manifest(), writer.directory(), cells.size() - left.size()));
                 boolean isStopped;
@@ -406,6 +411,13 @@ public final class RunCommand extends ArchiveCommand {
                 writer.release();
             }
         });
+        return requireBuiltToPass(code);
+    }
+
+    private void noteFailedBuild(RunEvent event) {
+        if (event instanceof RunEvent.BuildEnded build && !build.built()) {
+            hasFailedBuild = true;
+        }
     }
 
     private ExitCode report(Run run, Consumer<RunEvent> events, boolean isStopped, RunOptions options) {
