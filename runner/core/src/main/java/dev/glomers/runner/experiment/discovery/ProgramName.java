@@ -24,6 +24,9 @@ record ProgramName(String path) {
     /** The titles of 3d and 3e end in Part I and Part II, which solvers also write as {@code part-2} or {@code PartTwo}. */
     private static final Pattern PART = Pattern.compile("(?i)(efficient[a-z_ ,/-]*?)(?:(0?1|one)|0?2|two)(?![a-z0-9])");
 
+    /** Other forms and misspellings of "efficient", which is often all that marks a solution of 3d, 3e or 5c. */
+    private static final Pattern EFFICIENT = Pattern.compile("([Ee])f+[ie]+c[iea]+n(?:t|cy)");
+
     /** How well a name fits a challenge, from worst to best. */
     enum Fit {
         /** The name is that of another challenge with the same workload, such as 3b for 3d. */
@@ -40,7 +43,8 @@ record ProgramName(String path) {
 
     static ProgramName of(Path directory, Path program) {
         String path = directory.relativize(program).toString().replaceFirst("(?:\\ba\\.out|\\.[a-z]+)$", "");
-        String split = ID_BEFORE_WORD.matcher(path).replaceAll("$0-");
+        String spelled = EFFICIENT.matcher(path).replaceAll("$1fficient");
+        String split = ID_BEFORE_WORD.matcher(spelled).replaceAll("$0-");
         return new ProgramName(PART.matcher(split).replaceAll(part -> part.group(2) == null ? "$1-ii" : "$1-i"));
     }
 
