@@ -129,7 +129,7 @@ final class PlanFile {
     }
 
     private static InvalidTestException error(String name, JsonMistake mistake) {
-        return new InvalidTestException(name + ": " + mistake.getMessage()
-                + " See docs/results.md#plan-file for the format of a plan.");
+        return new InvalidTestException(
+                name + ": " + mistake.getMessage() + " See docs/results.md#plan-file for the format of a plan.");
     }
 }

@@ -91,8 +91,7 @@ final class NodeFactory implements AutoCloseable {
     /** Fails if the plan names a role that it lacks, or needs the tracer for a node that does not run under it. */
     void checkPlan() throws NodeFailure {
         if (plan.lacksRequiredIsolation()) {
-            throw new NodeFailure(
-                    "", "With network: isolated, a test needs virtual time: see docs/concepts.md.");
+            throw new NodeFailure("", "With network: isolated, a test needs virtual time: see docs/concepts.md.");
         }
         List<String> roles = plan.nodeRoles().stream().map(Role::name).toList();
         for (String named : plan.faults().scopes().roles()) {

@@ -92,8 +92,7 @@ record FirstWorkload(Path file, WorkloadGeneration.Choices choices, PrintWriter 
             say(
                     "Wrote " + file
                             + " with only a placeholder request, because the system could not be asked for an OpenAPI description.");
-            say("Glomers' docs/application.md says how to change a service or leave it out. Then run: "
-                    + command());
+            say("Glomers' docs/application.md says how to change a service or leave it out. Then run: " + command());
             return ExitCode.MET;
         }
         say(((Result.NoDescription) result).why());
