@@ -250,14 +250,18 @@ class DeliveryIT {
 
         @Override
         public void sent(Packet packet) {
-            journal.add(loop.nowNanos() + " sent " + new String(packet.json(), UTF_8));
+            journal.add(loop.nowNanos() + " sent "
+                    + new String(kind == Kind.JAVA ? packet.json() : packet.stdinLine(), UTF_8));
         }
 
         @Override
         public void received(Packet packet) {
-            journal.add(loop.nowNanos() + " received " + new String(packet.json(), UTF_8));
+            journal.add(loop.nowNanos() + " received "
+                    + new String(kind == Kind.JAVA ? packet.json() : packet.stdinLine(), UTF_8));
             if (packet.type().equals("relay")) {
-                delivered.getOrDefault(packet.dest(), journal).add(new String(packet.json(), UTF_8));
+                delivered
+                        .getOrDefault(packet.dest(), journal)
+                        .add(new String(kind == Kind.JAVA ? packet.json() : packet.stdinLine(), UTF_8));
             }
         }
     }
