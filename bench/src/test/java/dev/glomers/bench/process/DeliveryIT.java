@@ -248,20 +248,21 @@ class DeliveryIT {
             return messages.values().stream().mapToInt(List::size).sum();
         }
 
+        /** Only a process sees the id of a message. */
+        private String asRead(Packet packet) {
+            return new String(kind == Kind.JAVA ? packet.json() : packet.stdinLine(), UTF_8);
+        }
+
         @Override
         public void sent(Packet packet) {
-            journal.add(loop.nowNanos() + " sent "
-                    + new String(kind == Kind.JAVA ? packet.json() : packet.stdinLine(), UTF_8));
+            journal.add(loop.nowNanos() + " sent " + asRead(packet));
         }
 
         @Override
         public void received(Packet packet) {
-            journal.add(loop.nowNanos() + " received "
-                    + new String(kind == Kind.JAVA ? packet.json() : packet.stdinLine(), UTF_8));
+            journal.add(loop.nowNanos() + " received " + asRead(packet));
             if (packet.type().equals("relay")) {
-                delivered
-                        .getOrDefault(packet.dest(), journal)
-                        .add(new String(kind == Kind.JAVA ? packet.json() : packet.stdinLine(), UTF_8));
+                delivered.getOrDefault(packet.dest(), journal).add(asRead(packet));
             }
         }
     }
