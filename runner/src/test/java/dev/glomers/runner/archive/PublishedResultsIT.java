@@ -18,7 +18,6 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -184,12 +183,10 @@ final class PublishedResultsIT {
                 .min(Comparator.comparing(cell -> cell.metrics().getOrDefault("messages", 0.0)))
                 .orElseThrow();
 
-        // A record of 1.5 does not state the fault model of a Java protocol.
-        List<String> argv = new ArrayList<>(smallest.argv());
-        if (!argv.contains("--fault-model")) {
-            argv.addAll(1, List.of("--fault-model", "3"));
-        }
-        Bench.run(argv, folder, new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
+        Bench.run(
+                smallest.argv(),
+                folder,
+                new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
 
         Object results = Edn.read(folder.resolve("store/latest/results.edn"));
         Map<String, Double> published = smallest.metrics();
