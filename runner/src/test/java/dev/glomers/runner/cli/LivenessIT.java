@@ -53,7 +53,7 @@ class LivenessIT {
         Printed hunt = glomers("hunt", "", "--seeds", "8", "--failures", "1", "--jobs", "1", "--shrink-budget", "5s");
         assertEquals(1, hunt.exitCode(), hunt::toString);
         assertTrue(hunt.out().contains("misses recovers < 5 s"), hunt::toString);
-        assertTrue(hunt.out().matches("(?s).*\\n    Shrunk to \\d+ ops?, \\d+ lines? of faults.*"), hunt::toString);
+        assertTrue(hunt.out().matches("(?s).*\\n    Shrunk to \\d+ ops?, \\d+ fault events?.*"), hunt::toString);
     }
 
     @Test

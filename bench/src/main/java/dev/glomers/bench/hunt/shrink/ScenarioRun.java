@@ -95,7 +95,7 @@ public record ScenarioRun(TestPlan plan, Scenario scenario) {
         return file.resolveSibling(String.valueOf(file.getFileName()).replaceFirst("[.]txt$", "") + ending);
     }
 
-    /** Describes the size of the run: {@code 5 ops, 2 lines of faults, 3 nodes, 2 clients}. */
+    /** Describes the size of the run: {@code 5 ops, 2 fault events, 3 nodes, 2 clients}. */
     public String size() {
         String ops = plan.workload().clientProgram().isPresent()
                 ? "all ops that the client's program chooses"
