@@ -134,8 +134,12 @@ final class SiteIT {
         Path file = file(address);
         Page page = PAGES.get(address(SITE.relativize(file).toString()).toString());
         String anchor = Objects.requireNonNullElse(address.getFragment(), "");
+        // A report's script opens the test with this number, so no element has the id.
+        boolean opensTest = file.endsWith("report.html") && anchor.matches("c[0-9]+");
         return Files.isRegularFile(file)
-                && (anchor.isEmpty() || page != null && page.anchors().contains(anchor));
+                && (anchor.isEmpty()
+                        || opensTest
+                        || page != null && page.anchors().contains(anchor));
     }
 
     @Test
