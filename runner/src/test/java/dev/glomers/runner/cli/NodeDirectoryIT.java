@@ -145,17 +145,21 @@ final class NodeDirectoryIT {
         Files.delete(echo);
         Said open = run(List.of("--dry-run"), "--only", "1");
         assertEquals(0, open.exitCode(), open.text());
-        assertTrue(open.text().contains("  1  another or other\n"), open.text());
+        assertTrue(open.text().contains("  1  another and other\n"), open.text());
     }
 
     @Test
-    void aTieIsRefusedWithTheFlagsThatDecideIt() throws IOException {
-        node("old", ECHO);
+    void programsThatFitEquallyAreAllTestedUnlessOneIsNamed() throws IOException {
+        node("old", "{'echo': {'echo': 'wrong'}}");
         Path newer = node("new", ECHO);
-        Said tie = plan("--only", "1");
-        assertEquals(ExitCode.BAD_INPUT.code(), tie.exitCode(), tie.text());
-        assertTrue(tie.text().contains("--node 1=" + newer + "\n"), tie.text());
-        assertEquals(0, plan("--only", "1", "--node", "1=" + newer).exitCode());
+
+        Said tie = run(List.of("--quick"), "--only", "1");
+        Said named = run(List.of("--quick"), "--only", "1", "--node", "1=" + newer);
+
+        assertEquals(ExitCode.MISSED.code(), tie.exitCode(), tie.text());
+        assertTrue(tie.text().contains("program=new: valid"), tie.text());
+        assertTrue(tie.text().contains("program=old: invalid"), tie.text());
+        assertEquals(0, named.exitCode(), named.text());
     }
 
     @Test
@@ -193,7 +197,7 @@ final class NodeDirectoryIT {
 
         assertEquals(ExitCode.MISSED.code(), said.exitCode(), said.text());
         assertTrue(said.text().contains("1-echo: valid"), said.text());
-        assertTrue(said.text().contains("Several programs fit 3a"), said.text());
+        assertTrue(said.text().contains("  3a  new-broadcast and old-broadcast\n"), said.text());
     }
 
     @ParameterizedTest

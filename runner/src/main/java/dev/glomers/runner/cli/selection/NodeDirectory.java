@@ -106,30 +106,19 @@ public record NodeDirectory(String text, Path directory, NodeFiles files, Probes
         List<Challenge> asked = challenges.stream()
                 .filter(challenge -> challenge.cells().stream().anyMatch(wanted::contains))
                 .toList();
-        Assignment assignment = new Assignment(directory, files, challenges, probes);
-        Map<Challenge, List<Path>> chosen = choose(assignment, asked);
+        Map<Challenge, List<Path>> chosen = choose(new Assignment(directory, files, challenges, probes), asked);
         probes.timedOut().stream()
                 .filter(files.nodes()::contains)
                 .forEach(program -> out.accept("A probe of " + relative(program) + " did not end within "
                         + Probes.LIMIT.toSeconds() + " s, so the program may support more workloads than were found."));
-        List<List<Path>> variants = chosen.entrySet().stream()
-                .filter(each -> assignment.areVariants(each.getValue(), each.getKey()))
-                .map(Map.Entry::getValue)
-                .toList();
-        if (!DryRun.isActive()
-                && variants.isEmpty()
-                && chosen.values().stream().noneMatch(programs -> programs.size() == 1)) {
-            refuseTies(chosen);
-        }
         Map<String, List<Variant>> byCell = new LinkedHashMap<>();
         chosen.forEach((challenge, programs) -> {
             if (!programs.isEmpty()) {
-                List<Variant> nodes =
-                        variants.contains(programs) ? eachOf(named, programs) : oneOf(named, programs, challenge);
+                List<Variant> nodes = variants(named, programs);
                 challenge.cells().forEach(cell -> byCell.put(cell.id(), nodes));
             }
         });
-        print(chosen, variants);
+        print(chosen);
         files.nodes().stream().filter(probes::hasAnsweredNothing).findFirst().ifPresent(this::printHowToSelectWorkload);
         return byCell;
     }
@@ -141,7 +130,11 @@ public record NodeDirectory(String text, Path directory, NodeFiles files, Probes
                 + " broadcast\". If an option of the compiler does, add --build COMMAND.");
     }
 
-    private List<Variant> eachOf(NodeSpec.Command named, List<Path> programs) {
+    /** Programs that fit equally well are all tested, since choosing one could hide a broken solution. */
+    private List<Variant> variants(NodeSpec.Command named, List<Path> programs) {
+        if (programs.size() == 1) {
+            return Variant.only(nodeOf(named, programs.get(0)));
+        }
         boolean namesDiffer =
                 programs.stream().map(Path::getFileName).distinct().count() == programs.size();
         return programs.stream()
@@ -149,13 +142,6 @@ public record NodeDirectory(String text, Path directory, NodeFiles files, Probes
                         namesDiffer ? String.valueOf(program.getFileName()) : relative(program),
                         nodeOf(named, program)))
                 .toList();
-    }
-
-    private List<Variant> oneOf(NodeSpec.Command named, List<Path> programs, Challenge challenge) {
-        return Variant.only(
-                programs.size() == 1 || DryRun.isActive()
-                        ? nodeOf(named, programs.get(0))
-                        : undecided(challenge, programs));
     }
 
     private NodeSpec nodeOf(NodeSpec.Command named, Path program) {
@@ -191,7 +177,7 @@ public record NodeDirectory(String text, Path directory, NodeFiles files, Probes
         return lines;
     }
 
-    private void print(Map<Challenge, List<Path>> chosen, List<List<Path>> variants) {
+    private void print(Map<Challenge, List<Path>> chosen) {
         Map<List<Path>, String> labels = labels(chosen);
         String missing = labels.remove(List.of());
         if (labels.isEmpty()) {
@@ -203,9 +189,7 @@ public record NodeDirectory(String text, Path directory, NodeFiles files, Probes
         int width = labels.values().stream().mapToInt(String::length).max().orElse(0);
         out.accept("The programs for the challenges:");
         labels.forEach((programs, label) -> out.accept("  " + label + " ".repeat(width - label.length() + 2)
-                + programs.stream()
-                        .map(this::relative)
-                        .collect(Collectors.joining(variants.contains(programs) ? " and " : " or "))));
+                + programs.stream().map(this::relative).collect(Collectors.joining(" and "))));
         if (missing != null) {
             out.accept("Skipped, because no program was found for them: " + missing + ". To name one, add "
                     + flag(firstId(chosen), "PATH") + ".");
@@ -226,30 +210,6 @@ public record NodeDirectory(String text, Path directory, NodeFiles files, Probes
         chosen.forEach(
                 (challenge, programs) -> labels.merge(programs, challenge.label(), (one, next) -> one + "," + next));
         return labels;
-    }
-
-    /** The other challenges still run. This one does not pass, or a second program could hide a broken solution. */
-    private static NodeSpec undecided(Challenge challenge, List<Path> programs) {
-        String flags = programs.stream()
-                .map(program -> flag(challenge.id(), shown(program)))
-                .collect(Collectors.joining(" or "));
-        return new NodeSpec.Missing(
-                CellStatus.NOT_BUILT,
-                "Several programs fit " + challenge.label() + ", so none was tested. Choose one with " + flags);
-    }
-
-    private void refuseTies(Map<Challenge, List<Path>> chosen) {
-        List<String> lines = new ArrayList<>();
-        chosen.forEach((challenge, programs) -> {
-            if (programs.size() > 1) {
-                lines.add("For " + challenge.label()
-                        + (challenge.id().isEmpty() ? ", replace the directory with one of:" : ", add one of:"));
-                programs.forEach(program -> lines.add("    " + flag(challenge.id(), shown(program))));
-            }
-        });
-        if (!lines.isEmpty()) {
-            throw error("several programs for the same challenge, and their names do not say which one to test", lines);
-        }
     }
 
     private static String flag(String challenges, String path) {

@@ -13,7 +13,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Chooses a program of a directory for each challenge. The programs' responses say which of them can take a workload,
@@ -53,16 +52,6 @@ public record Assignment(Path directory, NodeFiles files, List<Challenge> all, P
         }
         assignUntestable(chosen);
         return chosen;
-    }
-
-    /** Whether the names say that each program solves this very challenge, as {@code 3b} and {@code 3b-faster} do. */
-    public boolean areVariants(List<Path> programs, Challenge challenge) {
-        Fit needed = siblings(challenge).size() == 1 ? Fit.WORKLOAD : Fit.TITLE;
-        return programs.size() > 1
-                && !challenge.number().isEmpty()
-                && programs.stream()
-                        .allMatch(program -> Stream.concat(Stream.of(challenge), partsOf(challenge).stream())
-                                .anyMatch(part -> fit(program, part).compareTo(needed) >= 0));
     }
 
     private boolean goesToSecondary(Challenge challenge) {
