@@ -201,12 +201,7 @@ final class NodeDirectoryIT {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "build.sbt, sbt assembly",
-        "CMakeLists.txt, cmake --build",
-        "notes.txt, --build COMMAND",
-        "echo.py, a #! line"
-    })
+    @CsvSource({"build.sbt, sbt assembly", "CMakeLists.txt, cmake --build", "notes.txt, --build COMMAND"})
     void aDirectoryWithoutANodeGetsAdviceForWhatItHas(String file, String advice) throws IOException {
         Files.writeString(folder.resolve(file), "echo_ok in_reply_to msg_id");
 
@@ -259,6 +254,30 @@ final class NodeDirectoryIT {
 
         assertEquals(0, said.exitCode(), said.text());
         assertTrue(said.text().contains("1-echo: valid"), said.text());
+    }
+
+    @Test
+    void scriptsWithoutAShebangRunButNotTheirLibrariesOrTools() throws Exception {
+        Path library = node("wire.py", ECHO);
+        String loop = Files.readString(library).replaceFirst("#!.*\n", "");
+        Files.writeString(library, "def serve():\n" + loop.indent(4));
+        Path echo = Files.writeString(folder.resolve("echo.py"), "import wire\nwire.serve()\n");
+        Files.writeString(folder.resolve("deploy.py"), loop);
+
+        Said said = run(List.of("--quick"), "--only", "1");
+
+        assertEquals(0, said.exitCode(), said.text());
+        assertTrue(said.text().contains("1-echo: valid"), said.text());
+        assertEquals(List.of(echo), NodeFiles.in(folder).nodes());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"echo.ts", "go.mod"})
+    void aScriptWithoutAShebangIsNoNodeInACompiledProject(String source) throws Exception {
+        Files.writeString(folder.resolve("echo.js"), "echo_ok in_reply_to msg_id");
+        Files.writeString(folder.resolve(source), "");
+
+        assertEquals(NodeFiles.none(), NodeFiles.in(folder));
     }
 
     @Test

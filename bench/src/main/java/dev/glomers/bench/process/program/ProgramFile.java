@@ -83,6 +83,11 @@ public record ProgramFile(Path file) {
         return Shebang.of(head()).map(Shebang::interpreter).filter(found -> !found.isEmpty());
     }
 
+    /** The {@code #!} line that scripts with the file's extension usually have. */
+    public Optional<String> usualFirstLine() {
+        return Optional.ofNullable(ForeignProgram.WORDS.get("script " + extension()));
+    }
+
     /** Whether it begins like a script, or like a program for Linux or macOS. */
     public boolean isProgram() {
         byte[] head = head();
@@ -127,8 +132,7 @@ public record ProgramFile(Path file) {
             return "its #! is not at its very beginning" + ran + "; remove what stands before it";
         }
         return "it has no #! line" + ran + "; begin it with "
-                + ForeignProgram.WORDS.getOrDefault(
-                        "script " + extension(), "#!/usr/bin/env and the name of its interpreter");
+                + usualFirstLine().orElse("#!/usr/bin/env and the name of its interpreter");
     }
 
     static String withoutCarriageReturns(Path file) {

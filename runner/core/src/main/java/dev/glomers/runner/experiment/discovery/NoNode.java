@@ -1,6 +1,5 @@
 package dev.glomers.runner.experiment.discovery;
 
-import dev.glomers.bench.process.program.ProgramFile;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.experiment.project.Project;
@@ -51,8 +50,7 @@ public final class NoNode {
 
     public static UnusableNodeException inDirectory(Path directory) {
         List<Path> files = NodeFiles.list(directory);
-        String fix = fixForScript(files)
-                .or(() -> fixForTool(files))
+        String fix = fixForTool(files)
                 .orElse(
                         "name the node's executable or command, and add --build COMMAND if a tool such as sbt or CMake makes it");
         return new UnusableNodeException(
@@ -60,21 +58,6 @@ public final class NoNode {
                 fix + ". Glomers looked for Maven, Gradle, Go and Cargo projects " + Projects.MAX_DEPTH
                         + " levels deep, and for executables that speak the protocol among "
                         + Plural.of(files.size(), "file") + ", without hidden directories, tests and dependencies");
-    }
-
-    private static Optional<String> fixForScript(List<Path> files) {
-        NodeEvidence evidence = new NodeEvidence(files);
-        List<Path> scripts = files.stream()
-                .filter(file -> file.toString().matches(".*\\.(py|rb|[cm]?js|pl|php|lua|exs)"))
-                .filter(file -> !new ProgramFile(file).isProgram() && evidence.speaksProtocol(file))
-                .toList();
-        List<Path> libraries = scripts.stream()
-                .flatMap(script -> evidence.importedBy(script).stream())
-                .toList();
-        return scripts.stream()
-                .filter(script -> !libraries.contains(script))
-                .findFirst()
-                .map(script -> "give scripts such as " + script + " a #! line and permission to execute");
     }
 
     private static Optional<String> fixForTool(List<Path> files) {

@@ -85,7 +85,7 @@ record NodeEvidence(List<Path> files) {
 
     /** @param program a binary, or a script with a {@code #!} line */
     boolean isNode(Path program) {
-        if (ProgramName.words(String.valueOf(program.getFileName())).stream().anyMatch(TOOL_WORDS::contains)) {
+        if (isNamedLikeTool(program)) {
             return false;
         }
         ProgramFile file = new ProgramFile(program);
@@ -103,7 +103,26 @@ record NodeEvidence(List<Path> files) {
         return speaksProtocol(program);
     }
 
-    boolean speaksProtocol(Path script) {
+    /** The nodes among the scripts that have no {@code #!} line. */
+    List<Path> scriptsWithoutShebang() {
+        List<Path> scripts = files.stream()
+                .filter(file -> file.toString().matches(".*\\.(py|rb|[cm]?js|pl|php|lua|exs)"))
+                .filter(file -> !new ProgramFile(file).isProgram() && !isNamedLikeTool(file) && speaksProtocol(file))
+                .toList();
+        List<Path> imported =
+                scripts.stream().flatMap(script -> importedBy(script).stream()).toList();
+        // One solution in Python may import another one, which then guards its own start.
+        return scripts.stream()
+                .filter(script ->
+                        !imported.contains(script) || beginning(script).contains("__main__"))
+                .toList();
+    }
+
+    private static boolean isNamedLikeTool(Path file) {
+        return ProgramName.words(String.valueOf(file.getFileName())).stream().anyMatch(TOOL_WORDS::contains);
+    }
+
+    private boolean speaksProtocol(Path script) {
         String text = beginning(script);
         boolean actsAsNode = ProgramName.words(text).stream().anyMatch(NODE_WORDS::contains)
                 || STARTS_NODE.matcher(text).find();

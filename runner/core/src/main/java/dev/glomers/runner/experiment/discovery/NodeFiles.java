@@ -123,7 +123,31 @@ public record NodeFiles(
             problem.ifPresentOrElse(why -> found.unusable.put(file, why), () -> found.nodes.add(file));
         }
         found.addInterpretedScripts();
+        if (found.nodes.isEmpty() && found.unusable.isEmpty() && !needsCompiler(directory, files)) {
+            found.addScriptsWithoutShebang(evidence);
+        }
         return found;
+    }
+
+    /** In such a project, a script is probably a tool, or output that may be out of date. */
+    private static boolean needsCompiler(Path directory, List<Path> files) {
+        return !Projects.at(directory).isEmpty()
+                || files.stream().anyMatch(file -> name(file).endsWith(".ts"));
+    }
+
+    /** Many solvers start their scripts from a shell script, which Glomers never runs unasked. */
+    private void addScriptsWithoutShebang(NodeEvidence evidence) {
+        for (Path script : evidence.scriptsWithoutShebang()) {
+            libraries.addAll(evidence.importedBy(script));
+            passedOver.remove(script);
+            Optional<ScriptCommand> command = ScriptCommand.of(script);
+            if (command.isPresent()) {
+                interpreted.put(script, command.get());
+                nodes.add(script);
+            } else {
+                unusable.put(script, "it has no #! line, and Glomers found no interpreter for its extension");
+            }
+        }
     }
 
     /** Beside nodes that start by themselves, such a script may be a draft, so it does not compete with them. */

@@ -1,5 +1,6 @@
 package dev.glomers.runner.experiment.discovery;
 
+import dev.glomers.bench.process.program.ProgramFile;
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.support.InterpreterCommand;
@@ -14,14 +15,17 @@ import java.util.stream.Stream;
 
 /**
  * Runs a script that cannot start by itself. A zip file or a commit from Windows loses the permission to execute, and a
- * first line such as {@code #!/opt/homebrew/bin/python3} fits only its author's machine.
+ * first line such as {@code #!/opt/homebrew/bin/python3} fits only its author's machine. Other scripts have no such line.
  *
  * @param options the words that follow the interpreter in the script's first line
  */
 public record ScriptCommand(Path interpreter, List<String> options) {
-    /** Empty unless the first line names a well-known interpreter that this machine has. */
+    /** Empty unless the first line, or else the extension, names a well-known interpreter that this machine has. */
     static Optional<ScriptCommand> of(Path script) {
-        List<String> words = Stream.of(firstLine(script).split("^#!\\s*|\\s+"))
+        ProgramFile file = new ProgramFile(script);
+        String line =
+                file.isProgram() ? firstLine(script) : file.usualFirstLine().orElse("");
+        List<String> words = Stream.of(line.split("^#!\\s*|\\s+"))
                 .dropWhile(word -> word.isEmpty() || word.endsWith("/env") || word.equals("-S"))
                 .toList();
         if (words.isEmpty() || !InterpreterCommand.isInterpreter(InterpreterCommand.nameInImage(words.get(0)))) {

@@ -108,7 +108,7 @@ final class Go implements BuildTool {
                     ? isMain && files.stream().anyMatch(file -> has(file, REPLY_TYPE))
                     : isMain || listed.has("Error");
             String name = directory.equals(project.root())
-                    ? listed.path("ImportPath").asString("").replaceFirst(".*/", "")
+                    ? programName(listed.path("ImportPath").asString(""))
                     : project.flatName(directory);
             return isProgram ? List.of(new MainPackage(name, directory, List.of(directory))) : List.of();
         }
@@ -120,6 +120,11 @@ final class Go implements BuildTool {
                     name, directory, Stream.concat(Stream.of(main), shared).toList()));
         }
         return programs;
+    }
+
+    /** Like Go itself, this ignores a major version at the end of the path, which would also read as a challenge. */
+    private static String programName(String importPath) {
+        return importPath.replaceFirst("/v[0-9]+$", "").replaceFirst(".*/", "");
     }
 
     private static List<Path> files(JsonNode listed, Path directory, String... fields) {

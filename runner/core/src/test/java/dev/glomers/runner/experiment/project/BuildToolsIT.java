@@ -127,6 +127,15 @@ final class BuildToolsIT {
     }
 
     @Test
+    void aProgramOfGoIsNotNamedAfterItsMajorVersion() throws Exception {
+        needs(Need.GO);
+        samples.write("go.mod", "module example.org/kafka/v2\n\ngo 1.18\n");
+        samples.write("main.go", GO_MAIN);
+
+        assertEquals(List.of("kafka"), programsAt(""));
+    }
+
+    @Test
     @Tag("long")
     void cargoBuildsExamplesExcludedCratesAndProgramsWithTheSameName() throws Exception {
         needs(Need.program("cargo"));
