@@ -15,6 +15,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -272,12 +273,56 @@ final class NodeDirectoryIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"echo.ts", "go.mod"})
+    @ValueSource(strings = {"echo.ts", "go.mod", "Echo.scala", "echo.cljs"})
     void aScriptWithoutAShebangIsNoNodeInACompiledProject(String source) throws Exception {
         Files.writeString(folder.resolve("echo.js"), "echo_ok in_reply_to msg_id");
         Files.writeString(folder.resolve(source), "");
 
         assertEquals(NodeFiles.none(), NodeFiles.in(folder));
+    }
+
+    @Test
+    void aSourceThatIsNewerThanTheCompiledProgramsGetsAWarning() throws IOException {
+        // Its first line runs it with Python, so the test needs no Node.js.
+        Path compiled = node("dist/echo.js", ECHO);
+        Path source = Files.writeString(folder.resolve("echo.ts"), "");
+        String warning = "echo.ts is newer than the programs";
+
+        Files.setLastModifiedTime(compiled, FileTime.fromMillis(2_000_000));
+        Said stale = plan("--only", "1");
+        Files.setLastModifiedTime(source, FileTime.fromMillis(1_000_000));
+        Said fresh = plan("--only", "1");
+
+        assertTrue(stale.text().contains(warning), stale.text());
+        assertFalse(fresh.text().contains(warning), fresh.text());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"..wire", "app.wire"})
+    void aModuleOfPythonStartsAsPartOfItsPackage(String library) throws IOException {
+        Path wire = node("src/app/wire.py", ECHO);
+        String loop = Files.readString(wire).replaceFirst("#!.*\n", "");
+        Files.writeString(wire, "def serve():\n" + loop.indent(4));
+        Path solutions = Files.createDirectory(wire.resolveSibling("solutions"));
+        Files.writeString(solutions.resolve("first.py"), "from " + library + " import serve\nserve()\n");
+
+        Said said = run(List.of("--quick"), "--only", "1");
+
+        assertEquals(0, said.exitCode(), said.text());
+        assertTrue(said.text().contains("1-echo: valid"), said.text());
+        assertFalse(said.text().contains("answered no workload"), said.text());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"broadcast-c, '3a,3b'", "broadcast-a, '3b,3c,3d,3e,3de'"})
+    void aPlainNameGetsTheLaterChallengesOnlyIfItIsNotTheFirstSolution(String other, String challenges)
+            throws IOException {
+        node("broadcast", BROADCAST);
+        node(other, BROADCAST);
+
+        Said said = plan();
+
+        assertTrue(said.text().contains("  " + challenges + "  broadcast\n"), said.text());
     }
 
     @Test

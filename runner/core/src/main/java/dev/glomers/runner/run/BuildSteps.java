@@ -3,6 +3,7 @@ package dev.glomers.runner.run;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.archive.ArchiveException;
 import dev.glomers.runner.experiment.NodeSetup;
+import dev.glomers.runner.experiment.discovery.CompiledSources;
 import dev.glomers.runner.experiment.discovery.NoNode;
 import dev.glomers.runner.experiment.discovery.NodeFiles;
 import dev.glomers.runner.experiment.project.BuildFailedException;
@@ -96,6 +97,9 @@ final class BuildSteps {
         if (!Files.isDirectory(named) && projects.isEmpty()) {
             return Optional.empty();
         }
+        if (projects.isEmpty() && !build.hasOwnScript()) {
+            CompiledSources.in(named).newerThan(files.nodes()).ifPresent(this::warnOfNewerSource);
+        }
         boolean hasBuiltFiles = Files.isRegularFile(named) || !files.nodes().isEmpty();
         Announcement announcement = new Announcement(describe(projects));
         for (Project project : projects) {
@@ -125,6 +129,13 @@ final class BuildSteps {
                             "no file at " + named + " after the build", "name the directory of the project");
         }
         return Optional.of(files);
+    }
+
+    private void warnOfNewerSource(Path source) {
+        events.accept(new RunEvent.BuildSkipped(
+                setup.node(),
+                "Warning: " + shown(source) + " is newer than the programs, which may be out of date."
+                        + " To build them first, add --build COMMAND."));
     }
 
     /** All projects share one line, since a solver may have a module for each challenge. */

@@ -147,11 +147,31 @@ public record Assignment(Path directory, NodeFiles files, List<Challenge> all, P
                 .thenComparing(program -> !name(program).isForSimilarWorkload(challenge));
         List<Path> able = files.nodes().stream()
                 .filter(program -> canTake(program, challenge) && !yieldsToDeclared(program, challenge))
+                .filter(program -> fit(program, challenge) != Fit.WORKLOAD || !isAfterLastSolved(challenge))
                 .sorted(order.reversed())
                 .toList();
         return withoutCopies(able.stream()
                 .filter(program -> order.compare(program, able.get(0)) == 0)
                 .toList());
+    }
+
+    /**
+     * Whether the solver has stopped before this challenge. Beside {@code broadcast-b} and {@code broadcast-c}, a plain
+     * {@code broadcast} solves 3a and not 3d. If 3a has a program of its own, the plain one may solve all the rest.
+     */
+    private boolean isAfterLastSolved(Challenge challenge) {
+        List<Path> forOthers = files.nodes().stream()
+                .filter(program -> !files.secondary().contains(program))
+                .filter(program -> fit(program, challenge) == Fit.OTHER_CHALLENGE)
+                .toList();
+        List<String> solved = siblings(challenge).stream()
+                .filter(other -> forOthers.stream().anyMatch(program -> isNamedFor(program, other)))
+                .map(Challenge::letters)
+                .filter(letters -> letters.length() == 1)
+                .toList();
+        return !solved.isEmpty()
+                && !solved.contains("a")
+                && solved.stream().allMatch(letter -> letter.compareTo(challenge.letters()) < 0);
     }
 
     /**

@@ -204,7 +204,7 @@ record NodeEvidence(List<Path> files) {
         }
     }
 
-    private static String beginning(Path script) {
+    static String beginning(Path script) {
         try (InputStream in = Files.newInputStream(script)) {
             return new String(in.readNBytes(CHUNK_BYTES), StandardCharsets.ISO_8859_1);
         } catch (IOException e) {

@@ -122,25 +122,26 @@ public record NodeFiles(
             Optional<String> problem = program.problem().or(program::foreign);
             problem.ifPresentOrElse(why -> found.unusable.put(file, why), () -> found.nodes.add(file));
         }
-        found.addInterpretedScripts();
-        if (found.nodes.isEmpty() && found.unusable.isEmpty() && !needsCompiler(directory, files)) {
+        found.addInterpretedScripts(files);
+        // In a project that Glomers builds, a script without a #! line is probably a tool.
+        if (found.nodes.isEmpty()
+                && found.unusable.isEmpty()
+                && Projects.at(directory).isEmpty()) {
             found.addScriptsWithoutShebang(evidence);
         }
         return found;
     }
 
-    /** In such a project, a script is probably a tool, or output that may be out of date. */
-    private static boolean needsCompiler(Path directory, List<Path> files) {
-        return !Projects.at(directory).isEmpty()
-                || files.stream().anyMatch(file -> name(file).endsWith(".ts"));
-    }
-
     /** Many solvers start their scripts from a shell script, which Glomers never runs unasked. */
     private void addScriptsWithoutShebang(NodeEvidence evidence) {
+        CompiledSources sources = CompiledSources.among(evidence.files());
         for (Path script : evidence.scriptsWithoutShebang()) {
+            if (sources.mayHaveMade(script)) {
+                continue;
+            }
             libraries.addAll(evidence.importedBy(script));
             passedOver.remove(script);
-            Optional<ScriptCommand> command = ScriptCommand.of(script);
+            Optional<ScriptCommand> command = ScriptCommand.of(script, evidence.files());
             if (command.isPresent()) {
                 interpreted.put(script, command.get());
                 nodes.add(script);
@@ -151,10 +152,10 @@ public record NodeFiles(
     }
 
     /** Beside nodes that start by themselves, such a script may be a draft, so it does not compete with them. */
-    private void addInterpretedScripts() {
+    private void addInterpretedScripts(List<Path> files) {
         for (Path file : unusable.keySet()) {
             if (!libraries.contains(file) && new ProgramFile(file).interpreter().isPresent()) {
-                ScriptCommand.of(file).ifPresent(command -> interpreted.put(file, command));
+                ScriptCommand.of(file, files).ifPresent(command -> interpreted.put(file, command));
             }
         }
         if (!nodes.isEmpty()) {

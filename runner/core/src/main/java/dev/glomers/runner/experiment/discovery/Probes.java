@@ -1,6 +1,9 @@
 package dev.glomers.runner.experiment.discovery;
 
 import dev.glomers.bench.check.evidence.TestChecks;
+import dev.glomers.bench.plan.Launch;
+import dev.glomers.bench.plan.Readiness;
+import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.process.TestThreads;
 import dev.glomers.bench.process.os.DryRun;
 import dev.glomers.bench.process.tracer.TracerProgram;
@@ -161,13 +164,9 @@ public final class Probes {
     }
 
     private static Answer probe(Question question, NodeFiles files) {
-        NodeSpec.Command command =
-                files.command(new NodeSpec.Command(question.program(), List.of()), question.program());
-        Simulation test = Simulation.of(
-                        question.workload(),
-                        command.executable(),
-                        command.arguments().toArray(String[]::new))
-                .nodes(NODES)
+        Role nodes = Role.serving(
+                Role.DEFAULT_NAME, NODES, launch(question.program(), files), new Readiness.MaelstromInit());
+        Simulation test = Simulation.of(question.workload(), nodes)
                 .clientsPerNode(2)
                 .rate(RATE)
                 .timeLimit(Duration.ofSeconds(1));
@@ -181,6 +180,15 @@ public final class Probes {
         }
         boolean isDoubtful = question.workload().equals("txn-rw-register") && !readsNumber(history);
         return isDoubtful ? Answer.DOUBTFUL : Answer.ALL;
+    }
+
+    private static Launch launch(Path program, NodeFiles files) {
+        NodeSpec.Command command = files.command(new NodeSpec.Command(program, List.of()), program);
+        Launch.AsProcess process =
+                Launch.process(command.executable().toAbsolutePath().normalize(), command.arguments());
+        return command.workplace()
+                .map(setup -> process.withDirectory(setup.folder()))
+                .orElse(process);
     }
 
     private static boolean readsNumber(History transactions) {

@@ -1,6 +1,7 @@
 package dev.glomers.runner.experiment.discovery;
 
 import dev.glomers.bench.workload.Workloads;
+import dev.glomers.runner.experiment.project.Project;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -27,6 +28,9 @@ record ProgramName(String path) {
     /** Other forms and misspellings of "efficient", which is often all that marks a solution of 3d, 3e or 5c. */
     private static final Pattern EFFICIENT = Pattern.compile("([Ee])f+[ie]+c[iea]+n(?:t|cy)");
 
+    /** Shorter words, such as {@code id} and {@code log}, are inside too many other words. */
+    private static final int MIN_INNER_WORD_LENGTH = 5;
+
     /** How well a name fits a challenge, from worst to best. */
     enum Fit {
         /** The name is that of another challenge with the same workload, such as 3b for 3d. */
@@ -42,7 +46,12 @@ record ProgramName(String path) {
     }
 
     static ProgramName of(Path directory, Path program) {
-        String path = directory.relativize(program).toString().replaceFirst("(?:\\ba\\.out|\\.[a-z]+)$", "");
+        // Our directory for built programs would separate the two words of broadcast/b.
+        String path = directory
+                .relativize(program)
+                .toString()
+                .replace(Project.PROGRAMS + "/", "")
+                .replaceFirst("(?:\\ba\\.out|\\.[a-z]+)$", "");
         String spelled = EFFICIENT.matcher(path).replaceAll("$1fficient");
         String split = ID_BEFORE_WORD.matcher(spelled).replaceAll("$0-");
         return new ProgramName(PART.matcher(split).replaceAll(part -> part.group(2) == null ? "$1-ii" : "$1-i"));
@@ -81,7 +90,18 @@ record ProgramName(String path) {
     }
 
     boolean hasWorkloadWord(Challenge challenge) {
-        return words(path).stream().anyMatch(challenge.workloadWords()::contains);
+        return wordsFor(challenge).stream().anyMatch(challenge.workloadWords()::contains);
+    }
+
+    /** The words of the path, with a compound such as {@code multibroadcast} split at the workload's word. */
+    private List<String> wordsFor(Challenge challenge) {
+        String text = String.join(" ", words(path));
+        for (String word : challenge.workloadWords()) {
+            if (word.length() >= MIN_INNER_WORD_LENGTH) {
+                text = text.replace(word, " " + word + " ");
+            }
+        }
+        return words(text);
     }
 
     /** Whether the name is that of a similar workload, as {@code pn_counter} is for g-counter. */
@@ -89,7 +109,7 @@ record ProgramName(String path) {
         return Workloads.names().stream()
                 .filter(other ->
                         !other.equals(challenge.workload()) && new ProgramName(other).hasWorkloadWord(challenge))
-                .anyMatch(other -> words(path).containsAll(words(other)));
+                .anyMatch(other -> wordsFor(challenge).containsAll(words(other)));
     }
 
     private boolean hasNumber(Challenge challenge) {
@@ -117,8 +137,16 @@ record ProgramName(String path) {
         return followsNumber || words.contains(challenge.workload() + letters);
     }
 
+    /** How many words of the title the name has. It may join them, as in {@code faulttolerant} or {@code multinode}. */
     long titleWords(Challenge challenge) {
-        return challenge.ownWords().stream().filter(words(path)::contains).count();
+        List<String> words = wordsFor(challenge);
+        List<String> title = challenge.ownWords();
+        if (words.contains(String.join("", title))) {
+            return title.size();
+        }
+        return title.stream()
+                .filter(word -> words.contains(word) || words.contains(word + "node"))
+                .count();
     }
 
     private List<MatchResult> numbered() {

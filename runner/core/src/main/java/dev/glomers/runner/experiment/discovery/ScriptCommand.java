@@ -2,6 +2,7 @@ package dev.glomers.runner.experiment.discovery;
 
 import dev.glomers.bench.process.program.ProgramFile;
 import dev.glomers.bench.process.program.SearchPath;
+import dev.glomers.runner.experiment.NodeSetup;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.support.InterpreterCommand;
 import java.io.BufferedReader;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,10 +20,11 @@ import java.util.stream.Stream;
  * first line such as {@code #!/opt/homebrew/bin/python3} fits only its author's machine. Other scripts have no such line.
  *
  * @param options the words that follow the interpreter in the script's first line
+ * @param module present if Python has to run the script as part of its package
  */
-public record ScriptCommand(Path interpreter, List<String> options) {
+public record ScriptCommand(Path interpreter, List<String> options, Optional<PythonModule> module) {
     /** Empty unless the first line, or else the extension, names a well-known interpreter that this machine has. */
-    static Optional<ScriptCommand> of(Path script) {
+    static Optional<ScriptCommand> of(Path script, List<Path> filesOfDirectory) {
         ProgramFile file = new ProgramFile(script);
         String line =
                 file.isProgram() ? firstLine(script) : file.usualFirstLine().orElse("");
@@ -36,7 +39,8 @@ public record ScriptCommand(Path interpreter, List<String> options) {
                 ? Optional.of(script.resolveSibling(named)).filter(Files::isExecutable)
                 : SearchPath.ours().find(named);
         return asNamed.or(() -> SearchPath.ours().find(InterpreterCommand.nameInImage(named)))
-                .map(interpreter -> new ScriptCommand(interpreter, words.subList(1, words.size())));
+                .map(interpreter -> new ScriptCommand(
+                        interpreter, words.subList(1, words.size()), PythonModule.of(script, filesOfDirectory)));
     }
 
     private static String firstLine(Path script) {
@@ -51,9 +55,18 @@ public record ScriptCommand(Path interpreter, List<String> options) {
 
     /** @param direct the command that would start the script by itself */
     NodeSpec.Command inPlaceOf(NodeSpec.Command direct) {
-        List<String> arguments = Stream.of(options, List.of(direct.executable().toString()), direct.arguments())
+        List<String> script = module.map(its -> List.of("-m", its.name()))
+                .orElse(List.of(direct.executable().toString()));
+        List<String> arguments = Stream.of(options, script, direct.arguments())
                 .flatMap(List::stream)
                 .toList();
-        return new NodeSpec.Command(interpreter, arguments, direct.workplace());
+        Optional<NodeSetup> workplace = module.map(its -> inRootOf(its, direct)).or(direct::workplace);
+        return new NodeSpec.Command(interpreter, arguments, workplace);
+    }
+
+    private static NodeSetup inRootOf(PythonModule module, NodeSpec.Command direct) {
+        return direct.workplace()
+                .map(setup -> setup.with(module.root(), Optional.empty()))
+                .orElse(new NodeSetup(module.name(), module.root(), Collections.emptySortedMap(), Optional.empty()));
     }
 }

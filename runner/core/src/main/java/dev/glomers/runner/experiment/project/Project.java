@@ -28,7 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param environment the further variables of the build
  */
 public record Project(BuildTool tool, Path root, Path named, boolean isCompiled, Map<String, String> environment) {
-    static final String PROGRAMS = ".glomers";
+    public static final String PROGRAMS = ".glomers";
 
     /** Marks programs that the user's own command has compiled, which the tool's usual build might not repeat. */
     static final String OWN_BUILD_MARK = "own-build.stamp";

@@ -21,7 +21,7 @@ final class ProgramNameTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"pn_counter, true", "PnCounter, true", "g_counter, false", "counter, false"})
+    @CsvSource({"pn_counter, true", "PnCounter, true", "pncounter, true", "g_counter, false", "counter, false"})
     void aPnCounterIsOnlySimilarToTheGrowOnlyCounter(String path, boolean isSimilar) {
         assertEquals(isSimilar, new ProgramName(path).isForSimilarWorkload(new Challenge("4", "g-counter", List.of())));
     }
@@ -62,6 +62,17 @@ final class ProgramNameTest {
         "Challenge3Broadcast, 3b, WORKLOAD",
         "cmd/broadcastb, 3b, ID",
         "5C2-kafka, 5c, ID",
+        "broadcast/.glomers/b, 3b, ID",
+        "broadcast/.glomers/b, 3c, OTHER_CHALLENGE",
+        "5/.glomers/c, 5c, ID",
+        "multibroadcast, 3b, TITLE",
+        "fault-tolerant-multibroadcast, 3c, TITLE",
+        "fault-tolerant-multibroadcast, 3b, OTHER_CHALLENGE",
+        "faulttolerantbroadcast, 3c, TITLE",
+        "singlenodekafka, 5a, TITLE",
+        "defaultbroadcast, 3c, WORKLOAD",
+        "txn-uncommitted, 6c, OTHER_CHALLENGE",
+        "topology, 5a, NONE",
         "main, 1, NONE"
     })
     void aPathSaysWhichChallengeItsProgramIsFor(String path, String id, ProgramName.Fit expected) {
