@@ -189,6 +189,18 @@ final class NodeDirectoryIT {
     }
 
     @Test
+    void aBrokenDraftFailsBesideTheWorkingSolution() throws IOException {
+        node("echo.py", ECHO);
+        node("echo_draft.py", "{}");
+
+        Said said = run(List.of("--quick"), "--only", "1");
+
+        assertEquals(ExitCode.MISSED.code(), said.exitCode(), said.text());
+        assertTrue(said.text().contains("program=echo.py: valid"), said.text());
+        assertTrue(said.text().contains("program=echo_draft.py: crashed"), said.text());
+    }
+
+    @Test
     void aTieStopsNoOtherChallenge() throws IOException {
         node("echo", ECHO);
         node("old-broadcast", BROADCAST);

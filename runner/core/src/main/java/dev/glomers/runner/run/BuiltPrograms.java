@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 final class BuiltPrograms {
     private final Path named;
     private final NodeFiles files;
+    private final Probes probes = new Probes();
     private final Map<String, List<Path>> byCell = new LinkedHashMap<>();
 
     /** A single program takes all cells, as a named executable does. */
@@ -31,7 +32,7 @@ final class BuiltPrograms {
             return;
         }
         List<Challenge> challenges = Challenge.of(cells);
-        new Assignment(named, files, challenges, new Probes())
+        new Assignment(named, files, challenges, probes)
                 .choose(challenges)
                 .forEach((challenge, programs) -> challenge.cells().forEach(cell -> byCell.put(cell.id(), programs)));
     }
@@ -44,7 +45,11 @@ final class BuiltPrograms {
             return new NodeSpec.Missing(
                     CellStatus.NOT_HANDED_IN, setup.node() + " has no program that answers " + cell.workload() + ".");
         }
-        if (programs.size() > 1) {
+        // A planned cell takes one program, so among several it shows the one that has to be repaired.
+        Optional<Path> broken = programs.stream()
+                .filter(each -> files.problem(each).isPresent() || probes.hasAnsweredNothing(each))
+                .findFirst();
+        if (programs.size() > 1 && broken.isEmpty()) {
             String names = programs.stream()
                     .map(program -> "./" + setup.folder().relativize(program))
                     .collect(Collectors.joining(", "));
@@ -53,7 +58,7 @@ final class BuiltPrograms {
                     setup.node() + " has several programs that answer " + cell.workload() + ". Name one of them: "
                             + names + ".");
         }
-        Path program = programs.get(0);
+        Path program = broken.orElse(programs.get(0));
         Optional<String> problem = files.problem(program);
         if (problem.isPresent()) {
             return new NodeSpec.Missing(

@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Chooses a program of a directory for each challenge. The programs' responses say which of them can take a workload,
@@ -29,7 +30,7 @@ import java.util.Set;
 public record Assignment(Path directory, NodeFiles files, List<Challenge> all, Probes probes) {
     /**
      * Returns the best programs for each challenge: none, one, or several that nothing tells apart.
-     * A single one may have a {@linkplain NodeFiles#problem problem}.
+     * Each may have a {@linkplain NodeFiles#problem problem}.
      */
     public Map<Challenge, List<Path>> choose(List<Challenge> wanted) throws InterruptedException {
         // A program whose name fits beats all others, so the others only have to be asked if there is none.
@@ -47,11 +48,20 @@ public record Assignment(Path directory, NodeFiles files, List<Challenge> all, P
             boolean isUnused = chosen.values().stream().noneMatch(programs -> programs.contains(program));
             List<Challenge> likely = likelyChallenges(program, chosen);
             if (isUnused && !likely.isEmpty() && probes.isBroken(program, files)) {
-                likely.forEach(challenge -> chosen.put(challenge, List.of(program)));
+                likely.forEach(challenge -> addBroken(program, challenge, chosen));
             }
         }
         assignUntestable(chosen);
         return chosen;
+    }
+
+    /** A broken draft must not hide the working solutions whose names fit as well as its own. */
+    private void addBroken(Path broken, Challenge challenge, Map<Challenge, List<Path>> chosen) {
+        Stream<Path> tied = chosen.getOrDefault(challenge, List.of()).stream()
+                .filter(other -> isNamedFor(other, challenge) && fit(other, challenge) == fit(broken, challenge));
+        chosen.put(
+                challenge,
+                Stream.concat(tied, Stream.of(broken)).distinct().sorted().toList());
     }
 
     private boolean goesToSecondary(Challenge challenge) {
@@ -62,7 +72,7 @@ public record Assignment(Path directory, NodeFiles files, List<Challenge> all, P
     private void assignUntestable(Map<Challenge, List<Path>> chosen) {
         for (Path part : files.unbuilt().keySet()) {
             if (isNamed(part)) {
-                likelyChallenges(part, chosen).forEach(challenge -> chosen.put(challenge, List.of(part)));
+                likelyChallenges(part, chosen).forEach(challenge -> addBroken(part, challenge, chosen));
             }
         }
         for (Path file : files.unusable().keySet()) {
