@@ -1,8 +1,12 @@
 // Writes more to a pipe than fits, in one call. A child reads slowly, and with the argument "early" stops before the
-// end.
+// end. With the arguments PIPE_SIZE LENGTH MODE, the pipe is the node's stderr, which the tracer reads.
+#define _GNU_SOURCE
+#include <fcntl.h>
+#include <poll.h>
 #include <signal.h>
 #include <stdbool.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/uio.h>
 #include <sys/wait.h>
@@ -23,9 +27,26 @@ static int read_slowly(int fd, bool stops_early) {
     return 0;
 }
 
+// The short line leaves most of a page unused, so the full pipe holds fewer bytes than its size.
+static int log_long_line(int pipe_size, size_t length, bool polls) {
+    static char line[4 * SIZE];
+    memset(line, 'x', length);
+    fcntl(STDERR_FILENO, F_SETPIPE_SZ, pipe_size);
+    if (polls) fcntl(STDERR_FILENO, F_SETFL, O_NONBLOCK);
+    if (write(STDERR_FILENO, "a\n", 2) != 2) return 1;
+    for (size_t done = 0; done < length;) {
+        if (polls) poll(&(struct pollfd){STDERR_FILENO, POLLOUT, 0}, 1, -1);
+        ssize_t written = write(STDERR_FILENO, line + done, length - done);
+        if (written < 0) return 1;
+        done += written;
+    }
+    return puts("logged") < 0;
+}
+
 int main(int count, char **arguments) {
     static unsigned char bytes[SIZE];
     int ends[2], status;
+    if (count == 4) return log_long_line(atoi(arguments[1]), atoi(arguments[2]), !strcmp(arguments[3], "poll"));
     if (count < 2 || pipe(ends)) return 2;
     if (!fork()) {
         close(ends[1]);

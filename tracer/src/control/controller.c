@@ -65,8 +65,8 @@ static struct idle_state idle_until(nanos next) {
 static bool may_run_ahead(void) { return !counters.ip_socket_calls; }
 
 // Emits the steps that the shim has begun by itself, and then the node's output, which belongs to the last of them.
-// Returns whether a pipe was full.
-static bool emit_steps_and_output(void) {
+// Returns how many bytes came from pipes that may have been full.
+static size_t emit_steps_and_output(void) {
     for (int i = 0; i < shared->step_count; i++) {
         emit_step(idle_until(shared->steps[i]));
         step_time = shared->steps[i];
@@ -126,7 +126,8 @@ static nanos find_next_due(bool pipe_was_full) {
 // Runs the step at `time`, and reports its outcome. The shim may go on to the steps before `steps_end` by itself. If
 // the next step is due by `continues_until`, the outcome says that more follows. Both are 0 for a single step.
 static void run_step(nanos time, nanos steps_end, nanos continues_until) {
-    bool pipe_was_full;
+    bool pipe_was_full, has_made_room;
+    size_t freed_in_step = 0;
     set_clock_forward(time);
     begin_disk_step();
     begin_volume_step();
@@ -137,11 +138,16 @@ static void run_step(nanos time, nanos steps_end, nanos continues_until) {
     shared->steps_end = queued_input_length() || !may_run_ahead() ? 0 : steps_end;
     do {
         run_until_idle(shared->goal);
-        pipe_was_full = emit_steps_and_output();
+        size_t freed = emit_steps_and_output();
+        if (freed) shared->fd_epoch++;
+        // However small its pipes are, a node may write as much in one step as a large pipe holds.
+        freed_in_step += freed;
+        pipe_was_full = freed && freed_in_step >= PIPE_SIZE;
+        has_made_room = freed && !pipe_was_full;
         // A thread is still ready if the clock has run far beyond the goal. That thread runs in the next step.
-    } while (
-        exit_status < 0
-        && (feed_input() || receive_packets() || (!pipe_was_full && !first_ready() && advance_clock(shared->goal))));
+    } while (exit_status < 0
+             && (feed_input() || receive_packets() || has_made_room
+                 || (!pipe_was_full && !first_ready() && advance_clock(shared->goal))));
     if (exit_status >= 0) finish_stop();
     receive_packets();
     if (exit_status >= 0) finish_traffic();

@@ -65,12 +65,19 @@ bool feed_input(void) {
 
 size_t queued_input_length(void) { return input.length; }
 
-// Returns whether the pipe was full.
-static bool emit_lines(struct output *output) {
+// A pipe is full when each of its pages is in use, and two successive pages hold at least one page of data. Linux
+// gives a user who has many large pipes only small ones, so the size may be less than PIPE_SIZE.
+static bool may_have_been_full(int fd, ssize_t length) {
+    int size = fcntl(fd, F_GETPIPE_SZ);
+    return length >= size / 2 || size <= getpagesize();
+}
+
+// Returns the number of bytes read if the pipe may have been full, and else 0.
+static size_t emit_lines(struct output *output) {
     struct buffer *b = &output->pending;
     buffer_reserve(b, PIPE_SIZE);
     ssize_t length = read(output->fd, b->bytes + b->length, PIPE_SIZE);
-    if (length <= 0) return false;
+    if (length <= 0) return 0;
     b->length += length;
     size_t begin = 0;
     for (char *end; (end = memchr(b->bytes + begin, '\n', b->length - begin)); begin = end + 1 - b->bytes)
@@ -82,13 +89,12 @@ static bool emit_lines(struct output *output) {
         if (begin) node_has_written = true;
         if (b->length) emit_partial_line(b->bytes, b->length);
     }
-    return length == PIPE_SIZE;
+    return may_have_been_full(output->fd, length) ? length : 0;
 }
 
-bool emit_node_output(void) {
-    bool stdout_was_full = emit_lines(&node_stdout);
-    bool stderr_was_full = emit_lines(&node_stderr);
-    return stdout_was_full || stderr_was_full;
+size_t emit_node_output(void) {
+    size_t freed = emit_lines(&node_stdout);
+    return freed + emit_lines(&node_stderr);
 }
 
 static void emit_remainder(const struct output *output) {

@@ -16,8 +16,9 @@ bool feed_input(void);
 // Returns the number of bytes that are queued because they did not fit into the node's stdin.
 size_t queued_input_length(void);
 
-// Reads once from stdout and stderr, and emits the complete lines. Returns whether one of the pipes was full.
-bool emit_node_output(void);
+// Reads once from stdout and stderr, and emits the complete lines. Returns how many bytes came from pipes
+// that may have been full, and for which a writer may therefore be waiting.
+size_t emit_node_output(void);
 
 // Emits the text after the last line break of each stream. Call it when the node has exited.
 void emit_remaining_output(void);
