@@ -1,0 +1,73 @@
+// Mistake: It ignores the error of a compare-and-set on lin-kv.
+//
+// Two nodes that have read the same number both hand it out.
+package main
+
+import (
+	"bufio"
+	"encoding/json"
+	"os"
+	"sync"
+)
+
+type object = map[string]any
+
+type message struct {
+	Src  string `json:"src"`
+	Dest string `json:"dest"`
+	Body object `json:"body"`
+}
+
+var (
+	lock    sync.Mutex
+	nodeID  string
+	lastID  float64
+	pending = map[float64]chan object{}
+)
+
+func send(dest string, body object) {
+	lock.Lock()
+	defer lock.Unlock()
+	json.NewEncoder(os.Stdout).Encode(message{nodeID, dest, body})
+}
+
+func call(dest string, body object) object {
+	answer := make(chan object, 1)
+	lock.Lock()
+	lastID++
+	body["msg_id"] = lastID
+	pending[lastID] = answer
+	lock.Unlock()
+	send(dest, body)
+	return <-answer
+}
+
+func main() {
+	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
+		var received message
+		if err := json.Unmarshal(lines.Bytes(), &received); err != nil {
+			panic(err)
+		}
+		lock.Lock()
+		nodeID = received.Dest
+		if id, isReply := received.Body["in_reply_to"].(float64); isReply {
+			pending[id] <- received.Body
+			delete(pending, id)
+		} else {
+			go func() {
+				reply := object{"type": received.Body["type"].(string) + "_ok", "in_reply_to": received.Body["msg_id"]}
+				handle(received.Body, reply)
+				send(received.Src, reply)
+			}()
+		}
+		lock.Unlock()
+	}
+}
+
+func handle(request, reply object) {
+	if request["type"] == "generate" {
+		id, _ := call("lin-kv", object{"type": "read", "key": "next"})["value"].(float64)
+		call("lin-kv", object{"type": "cas", "key": "next", "from": id, "to": id + 1, "create_if_not_exists": true})
+		reply["id"] = id
+	}
+}
