@@ -1,0 +1,99 @@
+"""Compares the engines' verdicts with those of the plain Maelstrom, and writes them as Markdown."""
+
+import textwrap
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from corpus_nodes import Node
+from corpus_runs import ERROR, VALID, Outcome
+
+ENGINE_TITLES = {"virtual": "Maelstrom in virtual time", "simulator": "simulator"}
+
+
+@dataclass(frozen=True)
+class Row:
+    node: Node
+    plain: list[Outcome]
+    engines: dict[str, Outcome]
+
+    @property
+    def passes(self) -> int:
+        return sum(outcome.verdict == VALID for outcome in self.plain)
+
+    @property
+    def has_plain_error(self) -> bool:
+        return any(outcome.verdict == ERROR for outcome in self.plain)
+
+    @property
+    def is_mixed(self) -> bool:
+        return not self.has_plain_error and 0 < self.passes < len(self.plain)
+
+    def has_error(self, engine: str) -> bool:
+        return self.has_plain_error or self.engines[engine].verdict == ERROR
+
+    def is_compared(self, engine: str) -> bool:
+        return not self.has_error(engine) and not self.is_mixed
+
+    def disagrees(self, engine: str) -> bool:
+        return self.is_compared(engine) and (self.engines[engine].verdict == VALID) != (self.passes > 0)
+
+    def is_accused(self, engine: str) -> bool:
+        return self.node.is_correct and self.engines[engine].verdict not in (VALID, ERROR)
+
+
+def table(header: list[str], lines: Iterable[Iterable[object]]) -> str:
+    head, *body = ["| " + " | ".join(map(str, cells)) + " |" for cells in [header, *lines]]
+    return "\n".join([head, "|" + "---|" * len(header), *body])
+
+
+def counts(rows: list[Row], engine: str) -> list[object]:
+    compared = [row for row in rows if row.is_compared(engine)]
+    return [f"{sum(not row.disagrees(engine) for row in compared)} of {len(compared)}",
+            sum(row.is_mixed and not row.has_error(engine) for row in rows),
+            f"{sum(row.is_accused(engine) for row in rows)} of {sum(row.node.is_correct for row in rows)}",
+            sum(row.has_error(engine) for row in rows)]
+
+
+def headline(rows: list[Row], engines: list[str]) -> str:
+    halves = {half: [row for row in rows if row.node.half == half] for half in dict.fromkeys(row.node.half for row in rows)}
+    plain = table(["half", "nodes", "always fail on plain Maelstrom", "always pass", "mixed", "errors"], (
+        [half, len(own), sum(row.passes == 0 and not row.has_plain_error for row in own), sum(row.passes == len(row.plain) for row in own),
+         sum(row.is_mixed for row in own), sum(row.has_plain_error for row in own)] for half, own in halves.items()))
+    agreement = table(["engine", "half", "agree", "mixed", "correct nodes accused", "errors"],
+                      ([ENGINE_TITLES[engine], half, *counts(own, engine)] for engine in engines for half, own in halves.items()))
+    return f"{agreement}\n\n{plain}" if engines else plain
+
+
+def cells(row: Row) -> list[str]:
+    node = row.node
+    verdicts = [f"**{outcome.verdict}**" if row.disagrees(engine) or row.is_accused(engine) else outcome.verdict
+                for engine, outcome in row.engines.items()]
+    failures = ", ".join(sorted({outcome.verdict for outcome in row.plain} - {VALID}))
+    plain = ERROR if row.has_plain_error else f"{row.passes} of {len(row.plain)}" + (f" ({failures})" if failures else "")
+    return [f"`{node.name}`", node.language.name, node.workload, ("Correct. " if node.is_correct else "") + node.description, plain,
+            *verdicts]
+
+
+def page(rows: list[Row], engines: list[str], version: str, seed: int) -> str:
+    def prose(text: str) -> str:
+        return textwrap.fill(" ".join(text.split()), 120, break_on_hyphens=False)
+
+    engine_method = f"""Each engine ran one test of each node, with {version}, `--seed {seed} --no-shrink`, and otherwise the
+        defaults of an experiment, which include no search for races.""" if engines else ""
+    return "\n\n".join([
+        "# Official verdicts",
+        prose("""A solver's ground truth is plain `maelstrom test`, on the real clock and without the patch of Glomers. This page
+            shows whether Glomers gives the same verdict on small nodes that have one ordinary mistake, or are correct but unusual."""),
+        headline(rows, engines),
+        "## Method",
+        prose(f"""`measurements/official-verdicts` wrote this page. The nodes and their options are in `measurements/official_verdicts`,
+            and their descriptions are model-labelled. The engines are developed against the first half, and the second half was
+            kept aside. {engine_method}"""),
+        prose(f"""Plain Maelstrom is random, so its column counts the passes in {len(rows[0].plain)} tries. An engine agrees if it
+            fails a node that always fails there, or passes one that always passes. Every verdict but `valid` is a failure. A node
+            with mixed results may do either, and is counted separately. So is an error, which is a test that could not take place.
+            A verdict in bold disagrees, or accuses a correct node."""),
+        "## Nodes",
+        table(["node", "language", "workload", "mistake or oddity", "passes on plain Maelstrom",
+               *(ENGINE_TITLES[engine] for engine in engines)], map(cells, rows)),
+    ]) + "\n"
