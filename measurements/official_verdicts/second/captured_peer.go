@@ -1,6 +1,9 @@
-// Mistake: Its goroutines share a map without a mutex.
+// Mistake: Its goroutines capture the loop variable, so they all gossip to the last peer.
 //
-// Go's runtime ends the process when one goroutine iterates over the map while another writes to it.
+// The build constraint keeps the loop variables of Go before 1.22.
+
+//go:build go1.19
+
 package main
 
 import (
@@ -19,7 +22,7 @@ type message struct {
 
 var (
 	outputLock sync.Mutex
-	seen       = map[float64]bool{}
+	seen       = []any{}
 	peers      []string
 )
 
@@ -27,14 +30,6 @@ func send(src, dest string, body object) {
 	outputLock.Lock()
 	defer outputLock.Unlock()
 	json.NewEncoder(os.Stdout).Encode(message{src, dest, body})
-}
-
-func values() []float64 {
-	all := []float64{}
-	for value := range seen {
-		all = append(all, value)
-	}
-	return all
 }
 
 func handle(request message) {
@@ -48,17 +43,17 @@ func handle(request message) {
 			}
 		}
 	case "broadcast":
-		seen[body["message"].(float64)] = true
+		seen = append(seen, body["message"])
 		for _, peer := range peers {
-			send(request.Dest, peer, object{"type": "gossip", "messages": values()})
+			go func() {
+				send(request.Dest, peer, object{"type": "gossip", "message": body["message"]})
+			}()
 		}
 	case "gossip":
-		for _, value := range body["messages"].([]any) {
-			seen[value.(float64)] = true
-		}
+		seen = append(seen, body["message"])
 		return
 	case "read":
-		reply["messages"] = values()
+		reply["messages"] = seen
 	}
 	send(request.Dest, request.Src, reply)
 }
@@ -69,6 +64,6 @@ func main() {
 		if input.Decode(&request) != nil {
 			return
 		}
-		go handle(request)
+		handle(request)
 	}
 }
