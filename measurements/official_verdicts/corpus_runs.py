@@ -22,7 +22,7 @@ VALID, ERROR = "valid", "error"
 MAELSTROM_VERDICTS = {0: VALID, 1: "invalid", 2: "unknown"}
 MAELSTROM_CRASHED = 255
 # Maelstrom has one exit code for its own crashes and for those that a node causes, so only its words tell them apart.
-NODE_IS_BLAMED = re.compile(r"crashed with exit status|to respond to an init message|Expected an init_ok message")
+NODE_IS_BLAMED = re.compile(r"crashed with exit status|to respond to an init message|Expected an init_ok message|Client read timeout")
 
 # With any other exit code or status, Glomers has not judged the node.
 GLOMERS_PASSED, GLOMERS_FAILED = 0, (1, 4)
