@@ -51,7 +51,7 @@ enum { MAX_OWN_DIRECTORIES = 8 };
 
 static const char usage[] =
     "usage: virtual-time [-s SEED] [-t NANOS] [-e SECONDS] [-p N] [-b CPU] [-r REPORT]\n"
-    "                    [-O NANOS] [-Z NANOS] [-W NANOS] [-P]\n"
+    "                    [-O NANOS] [-Z NANOS] [-W NANOS] [-P] [-y]\n"
     "                    [-n [-a ADDRESS [-w|-l] [-i POLICY] [-u FILE]]]\n"
     "                    [-U UID:GID] [-f HOSTS] [-c SECONDS] [-H NAME [-B N] [-m DIRECTORY] [-o DIRECTORY]... [-k PATH]...\n"
     "                    [-g DIRECTORY]... [-I ROOT [-A IDS] [-S TABLE] [-V VOLUME]...] [-j MODE] [-J OPTION]...]\n"
@@ -66,6 +66,7 @@ static const char usage[] =
     "  -Z  when the machine was last rebooted, so that its monotonic clocks began again\n"
     "  -W  with -H: what the wall clock showed when the node's previous life last ran, in nanoseconds since 1970\n"
     "  -P  faults have the effects that they had up to Glomers 1.3\n"
+    "  -y  a node's threads sometimes lose the processor before they print\n"
     "  -p  runs everything on one CPU: the nth of those that it may use, from 0\n"
     "  -b  the number of the CPU on which a node starts, before it gets the first line\n"
     "  -r  a file for what happened, as JSON\n"
@@ -135,7 +136,8 @@ struct options {
 static struct options parse_options(int argc, char **argv) {
     struct options options = {.policy = "refuse", .date = DEFAULT_DATE, .startup_cpu = ANY_CPU};
     for (int option;
-         (option = getopt(argc, argv, "+s:t:e:O:Z:W:Pp:b:r:na:wli:u:U:f:T:d:D:E:F:c:H:B:m:o:k:g:I:A:S:V:j:J:R:M:L:CNv"))
+         (option =
+              getopt(argc, argv, "+s:t:e:O:Z:W:Pyp:b:r:na:wli:u:U:f:T:d:D:E:F:c:H:B:m:o:k:g:I:A:S:V:j:J:R:M:L:CNv"))
          > 0;) {
         switch (option) {
         case 's': seed = parse_number(optarg); break;
@@ -145,6 +147,7 @@ static struct options parse_options(int argc, char **argv) {
         case 'Z': options.uptime_offset = (int64_t) (UPTIME_AFTER_REBOOT - FIRST_UPTIME - parse_number(optarg)); break;
         case 'W': end_of_earlier_life = parse_number(optarg); break;
         case 'P': has_earlier_model = true; break;
+        case 'y': deschedules_writers = true; break;
         case 'p': pin_to_cpu(parse_number(optarg)); break;
         case 'b': options.startup_cpu = parse_number(optarg); break;
         case 'r': options.report_path = optarg; break;

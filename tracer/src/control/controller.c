@@ -50,7 +50,7 @@ enum { MAX_DRAINS = 2048 };
 static int drains;       // The pipes have been drained this many times in the current step.
 static nanos step_time;  // The latest step began at this time.
 static nanos next_due;   // The idle node has something to do at this time.
-static int input_lines;  // The node has been given this many lines.
+static int input_lines;  // This many commands have given the node input.
 
 // These lines have arrived. The first `taken` bytes belong to commands that have been executed or begun.
 static struct buffer received;
@@ -133,9 +133,11 @@ static void run_step(nanos time, nanos steps_end, nanos continues_until) {
     begin_volume_step();
     watch_response(true);
     drains = 0;
-    shared->goal = time + LOOKAHEAD;
     // The shim can see neither queued input nor packets, so it must not begin steps if there may be any.
     shared->steps_end = queued_input_length() || !may_run_ahead() ? 0 : steps_end;
+    // The writes of one input follow each other at once, so the clock does not jump between them.
+    for (; exit_status < 0 && is_between_writes(); feed_input()) run_until_idle(shared->now);
+    shared->goal = time + LOOKAHEAD;
     do {
         run_until_idle(shared->goal);
         size_t freed = emit_steps_and_output();

@@ -1,6 +1,7 @@
 // Injects the faults that the controller asks for. faults.h describes the interface.
 #include "control/faults.h"
 
+#include "control/node_pipes.h"
 #include "core/events.h"
 #include "core/signals.h"
 #include "core/threads.h"
@@ -63,6 +64,7 @@ void apply_fault(const struct command *command) {
         set_clock_forward(command->time);
         signal_main_process(command->stop_signal, command->is_process_one);
         break;
+    case FAULT_END_OF_INPUT: close_input(); break;
     case FAULT_DISK:
         if (command->disk_fault.kind == DISK_POWER_FAILURE) kill_node();
         apply_disk_fault(&command->disk_fault, command->time);

@@ -52,15 +52,31 @@ void launch_with_pipes(char **command) {
 
 void queue_input_line(const char *text, size_t length) {
     buffer_append(&input, text, length);
+    for (size_t i = input.length - length; i < input.length; i++)
+        if (input.bytes[i] == INPUT_LINE_BREAK) input.bytes[i] = '\n';
     buffer_append(&input, "\n", 1);
 }
 
+bool is_between_writes(void) { return input.length && input.bytes[0] == INPUT_END_OF_WRITE; }
+
 bool feed_input(void) {
-    ssize_t written = input.length ? write(input_fd, input.bytes, input.length) : 0;
+    while (is_between_writes()) buffer_consume(&input, 1);
+    if (!input.length) return false;
+    // No more than this fits into the pipe, however much waits.
+    size_t length = input.length < PIPE_SIZE ? input.length : PIPE_SIZE;
+    const char *end = memchr(input.bytes, INPUT_END_OF_WRITE, length);
+    ssize_t written = write(input_fd, input.bytes, end ? (size_t) (end - input.bytes) : length);
     if (written <= 0) return false;
     buffer_consume(&input, written);
     shared->fd_epoch++;
     return true;
+}
+
+void close_input(void) {
+    buffer_consume(&input, input.length);
+    close(input_fd);
+    input_fd = -1;
+    shared->fd_epoch++;
 }
 
 size_t queued_input_length(void) { return input.length; }

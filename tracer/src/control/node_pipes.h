@@ -10,8 +10,15 @@ void launch_with_pipes(char **command);
 // Adds a line and a line break to the node's input. feed_input passes it on.
 void queue_input_line(const char *text, size_t length);
 
-// Writes as much queued input to the node's stdin as fits. Returns whether it has written any.
+// Writes as much queued input to the node's stdin as fits, up to the next INPUT_END_OF_WRITE. Returns whether it has
+// written any.
 bool feed_input(void);
+
+// Returns whether feed_input has stopped at an INPUT_END_OF_WRITE.
+bool is_between_writes(void);
+
+// Drops the queued input, and closes the node's stdin.
+void close_input(void);
 
 // Returns the number of bytes that are queued because they did not fit into the node's stdin.
 size_t queued_input_length(void);

@@ -166,6 +166,7 @@ void interrupt_wait(struct thread *t) {
     case WAIT_ZOMBIE: return;
     case WAIT_WRITE:  // The thread is already in its syscall.
     case WAIT_PARKED: return make_ready(t, RESUME_EXECUTE, 0);
+    case WAIT_DESCHEDULED:
     case WAIT_PAUSE: return make_ready(t, RESUME_RESTART, 0);
     case WAIT_YIELD: return make_ready(t, RESUME_RETURN, 0);
     case WAIT_SLEEP: write_remaining_time(t); break;

@@ -19,11 +19,12 @@
 
 static const char *name_state(const struct thread *t) {
     static const char *const reasons[] = {
-        [WAIT_NONE] = "ready",      [WAIT_FUTEX] = "futex",   [WAIT_SLEEP] = "sleep",  [WAIT_DISK] = "disk",
-        [WAIT_YIELD] = "ready",     [WAIT_POLL] = "poll",     [WAIT_READ] = "read",    [WAIT_WRITE] = "write",
-        [WAIT_CHILD] = "child",     [WAIT_SIGNAL] = "signal", [WAIT_VFORK] = "child",  [WAIT_PREEMPTED] = "preempted",
-        [WAIT_PARKED] = "spinning", [WAIT_PAUSE] = "ready",   [WAIT_ZOMBIE] = "ready", [WAIT_RETRY] = "retry",
-        [WAIT_WRITABLE] = "write"};
+        [WAIT_NONE] = "ready",      [WAIT_FUTEX] = "futex",    [WAIT_SLEEP] = "sleep",
+        [WAIT_DISK] = "disk",       [WAIT_YIELD] = "ready",    [WAIT_POLL] = "poll",
+        [WAIT_READ] = "read",       [WAIT_WRITE] = "write",    [WAIT_CHILD] = "child",
+        [WAIT_SIGNAL] = "signal",   [WAIT_VFORK] = "child",    [WAIT_PREEMPTED] = "preempted",
+        [WAIT_PARKED] = "spinning", [WAIT_PAUSE] = "ready",    [WAIT_ZOMBIE] = "ready",
+        [WAIT_RETRY] = "retry",     [WAIT_WRITABLE] = "write", [WAIT_DESCHEDULED] = "ready"};
     if (t->state == BLOCKED) return reasons[t->reason];
     return t->state == RUNNING ? "running" : t->state == IN_KERNEL ? "kernel" : "ready";
 }

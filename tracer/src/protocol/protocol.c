@@ -60,6 +60,8 @@ static bool parse_fault(const char *text, struct command *command) {
         command->clock_offset = strtoll(text + strlen(clock), NULL, 10);
     } else if (!strcmp(text, "kill")) {
         command->fault = FAULT_KILL;
+    } else if (!strcmp(text, "end-of-input")) {
+        command->fault = FAULT_END_OF_INPUT;
     } else if (starts_with(text, tearing_kill)) {
         command->fault = FAULT_TEARING_KILL;
         command->tear_seed = strtoull(text + strlen(tearing_kill), NULL, 10);

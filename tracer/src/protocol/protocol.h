@@ -34,8 +34,14 @@ enum command_kind {
     COMMAND_GUEST,       // At `time`, a guest starts or gets input.
 };
 
+// The text of COMMAND_INPUT may contain these characters, which JSON has to escape.
+enum {
+    INPUT_LINE_BREAK = 0x1e,    // The node gets a line break in its place.
+    INPUT_END_OF_WRITE = 0x1f,  // The node gets the rest only after it has had a chance to read this much.
+};
+
 // Names the faults that the tracer can inject.
-enum fault { FAULT_CLOCK, FAULT_KILL, FAULT_TEARING_KILL, FAULT_STOP, FAULT_DISK };
+enum fault { FAULT_CLOCK, FAULT_KILL, FAULT_TEARING_KILL, FAULT_STOP, FAULT_END_OF_INPUT, FAULT_DISK };
 
 // Holds a parsed command. Only the fields for its kind are set, and its pointers lead into the parsed line.
 struct command {

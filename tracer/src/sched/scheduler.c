@@ -80,7 +80,8 @@ static void time_out(struct thread *t) {
     if (t->reason == WAIT_POLL) clear_poll_timeout(t);
     if (t->reason == WAIT_RETRY && !t->restart_deadline) t->restart_deadline = t->deadline;
     enum resumption resumption = RESUME_EXECUTE;
-    if (t->reason == WAIT_RETRY || t->reason == WAIT_PAUSE) resumption = RESUME_DISPATCH;
+    if (t->reason == WAIT_RETRY || t->reason == WAIT_PAUSE || t->reason == WAIT_DESCHEDULED)
+        resumption = RESUME_DISPATCH;
     if (t->reason == WAIT_SIGNAL || t->reason == WAIT_READ) resumption = RESUME_RETURN;
     make_ready(t, resumption, -EAGAIN);
 }

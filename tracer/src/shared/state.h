@@ -58,23 +58,24 @@ enum thread_state {
 
 // Says what a BLOCKED thread waits for, besides its deadline.
 enum wait_reason {
-    WAIT_NONE,       // The thread is not blocked.
-    WAIT_FUTEX,      // It waits for FUTEX_WAKE.
-    WAIT_SLEEP,      // It waits only for its deadline.
-    WAIT_DISK,       // It waits until its deadline for a write or a sync. No signal interrupts that.
-    WAIT_YIELD,      // It lets other threads run first.
-    WAIT_POLL,       // It waits in poll, select or epoll_wait.
-    WAIT_READ,       // It waits for input on the file descriptor in its first argument.
-    WAIT_WRITE,      // It was interrupted in a write, and waits for buffer space.
-    WAIT_CHILD,      // It waits for a child to exit.
-    WAIT_SIGNAL,     // It waits for a signal.
-    WAIT_VFORK,      // It waits until its vfork child calls execve or exits.
-    WAIT_PREEMPTED,  // It was preempted between two instructions. No signal interrupts that.
-    WAIT_PARKED,     // It provably busy-waits, and continues when another thread has run.
-    WAIT_PAUSE,      // It has made MAX_TURN_CALLS syscalls, and pauses before the next one.
-    WAIT_ZOMBIE,     // It is a thread group leader that has exited before the other threads.
-    WAIT_RETRY,      // It retries a nonblocking form of its syscall whenever another thread has run.
-    WAIT_WRITABLE,   // It waits in connect or in a send, until its socket is writable.
+    WAIT_NONE,         // The thread is not blocked.
+    WAIT_FUTEX,        // It waits for FUTEX_WAKE.
+    WAIT_SLEEP,        // It waits only for its deadline.
+    WAIT_DISK,         // It waits until its deadline for a write or a sync. No signal interrupts that.
+    WAIT_YIELD,        // It lets other threads run first.
+    WAIT_POLL,         // It waits in poll, select or epoll_wait.
+    WAIT_READ,         // It waits for input on the file descriptor in its first argument.
+    WAIT_WRITE,        // It was interrupted in a write, and waits for buffer space.
+    WAIT_CHILD,        // It waits for a child to exit.
+    WAIT_SIGNAL,       // It waits for a signal.
+    WAIT_VFORK,        // It waits until its vfork child calls execve or exits.
+    WAIT_PREEMPTED,    // It was preempted between two instructions. No signal interrupts that.
+    WAIT_PARKED,       // It provably busy-waits, and continues when another thread has run.
+    WAIT_PAUSE,        // It has made MAX_TURN_CALLS syscalls, and pauses before the next one.
+    WAIT_ZOMBIE,       // It is a thread group leader that has exited before the other threads.
+    WAIT_RETRY,        // It retries a nonblocking form of its syscall whenever another thread has run.
+    WAIT_WRITABLE,     // It waits in connect or in a send, until its socket is writable.
+    WAIT_DESCHEDULED,  // It has lost the processor before a write to stdout or stderr.
 };
 
 // Says how a thread continues when it is resumed.
@@ -186,6 +187,7 @@ struct shared_memory {
     nanos steps_end;                // The shim may begin a new step for a deadline before this time.
     bool has_output;                // The node had unread output when the shim last looked.
     bool is_observed;               // The shim must report each call that it answers, with ANSWERED_IN_SHIM.
+    bool shim_writes_output;        // The shim may execute writes to stdout and stderr.
     int step_count;                 // The shim has begun this many steps that are not yet reported.
     nanos steps[MAX_STEPS];         // Those steps began at these times.
     nanos yield_after;              // A thread that reads the clock after this time must yield.

@@ -31,6 +31,7 @@ static bool call_handler(struct thread *t, struct syscall *call) {
     case SYS_accept4:
     case SYS_recvfrom:
     case SYS_read: return shim_read(t, call);
+    case SYS_write: return shim_write(call);
     case SYS_ppoll: return shim_ppoll(t, call);
     case SYS_select:
     case SYS_pselect6: return shim_select(t, call);

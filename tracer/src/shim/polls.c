@@ -3,6 +3,7 @@
 
 #include "shared/clock.h"
 #include "shared/nanos.h"
+#include "shared/output_writes.h"
 #include "shared/run_queue.h"
 #include "shim/entry.h"
 #include "shim/handover.h"
@@ -10,6 +11,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <poll.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
@@ -32,6 +34,17 @@ bool shim_read(struct thread *t, struct syscall *call) {
         return block_in_shim(t, call, WAIT_READ, NEVER);
     }
     return execute_polling_call(t, call, -EAGAIN);
+}
+
+bool shim_write(struct syscall *call) {
+    struct pollfd polled = {(int) call->args[0], POLLOUT, 0};
+    uint64_t length = call->args[2];
+    if (!shared->shim_writes_output || !is_descheduling_fd(polled.fd)) return false;
+    if (length > PIPE_BUF || draw_end_of_descheduling(length) > shared->now) return false;
+    poll_now(&polled, 1);
+    if (polled.revents != POLLOUT) return false;
+    call->number = raw_syscall(call);
+    return true;
 }
 
 // Polls once with `nonblocking`, which is `call` with a timeout of zero, and blocks if nothing is ready.

@@ -27,6 +27,7 @@
 #include "syscalls/async_io.h"
 #include "syscalls/copies.h"
 #include "syscalls/defaults.h"
+#include "syscalls/descheduling.h"
 #include "syscalls/futex.h"
 #include "syscalls/handlers.h"
 #include "syscalls/shared_volumes.h"
@@ -48,6 +49,7 @@
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
+#include <unistd.h>
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 
@@ -395,6 +397,7 @@ void dispatch_syscall(struct thread *t) {
         return resume_thread(t);
     }
     t->resumption = RESUME_EXECUTE;
+    if (deschedule_writer(t)) return;
     note_used_file(t);
     if (!wait_before_disk_call(t) && !hold_before_change(t) && !intercept_volume_call(t)) call_handler(t);
 }
@@ -446,6 +449,16 @@ static void add_ioctl_rule(struct filter *f) {
     add_return_if_equal(f, TCGETS & TYPE_MASK, SECCOMP_RET_ALLOW);
     add_return_if_equal(f, SIOCATMARK & TYPE_MASK, SECCOMP_RET_ALLOW);
     add_return(f, SECCOMP_RET_ERRNO | ENOTTY);
+}
+
+// Stops a write to this stream, so that its instruction is redirected to the shim.
+static void add_descheduling_rule(struct filter *f, int fd) {
+    enum { LENGTH = 4 };
+    if (!deschedules_writers) return;
+    add_test(f, BPF_JEQ, SYS_write, LENGTH);
+    add_load(f, offsetof(struct seccomp_data, args[0]));
+    add_return_if_equal(f, fd, SECCOMP_RET_TRACE);
+    add_load(f, offsetof(struct seccomp_data, nr));
 }
 
 // Lets a write to a standard stream pass, if it would stop only because other writes take time.
@@ -509,6 +522,8 @@ bool install_seccomp_filter(void) {
     add_load(&f, offsetof(struct seccomp_data, nr));
     add_conditional_rules(&f);
     add_ioctl_rule(&f);
+    add_descheduling_rule(&f, STDOUT_FILENO);
+    if (!is_controlled) add_descheduling_rule(&f, STDERR_FILENO);
     add_stream_rule(&f, SYS_write);
     add_stream_rule(&f, SYS_writev);
     add_actions(&f);
