@@ -59,7 +59,7 @@ public final class RpcClient {
         call = new Call(msgId, loop.nowNanos(), timeoutNanos, callback, timeout);
         network.await(id, dest, msgId);
         try {
-            network.send(Packet.of(new Message(id, dest, body)));
+            network.send(Packet.of(network.asDelivered(new Message(id, dest, body))));
         } catch (NodeMistake e) {
             throw new IllegalStateException(e.getMessage(), e);
         }

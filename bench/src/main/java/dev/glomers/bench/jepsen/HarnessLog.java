@@ -58,6 +58,9 @@ final class HarnessLog {
             Pattern.compile("\\S+: (?:line )?\\d+: (?:exec: )?([\\w.+-]+): (?:command )?not found");
 
     private final Map<String, MutedNode> mutings = new LinkedHashMap<>();
+    /** For each thread that has read a bad line of a node, the line before it. Only our patch logs these. */
+    private final Map<String, String> linesBeforeErrors = new LinkedHashMap<>();
+
     private final Map<String, Crash> crashes = new LinkedHashMap<>();
     private final List<Warning> ofEarlierBench = new ArrayList<>();
     private final Set<Fact> facts = EnumSet.noneOf(Fact.class);
@@ -104,8 +107,12 @@ final class HarnessLog {
                 && STDOUT_THREAD.matcher(entry.thread()).matches()) {
             if (!isOver && mutings.size() < MAX_FACTS) {
                 // One thread reads a node's stdout during the whole test.
-                mutings.computeIfAbsent(entry.thread().split(" ", 2)[0], node -> MutedNode.of(node, entry));
+                mutings.computeIfAbsent(
+                        entry.thread().split(" ", 2)[0],
+                        node -> MutedNode.of(node, entry, linesBeforeErrors.getOrDefault(entry.thread(), "")));
             }
+        } else if (entry.logger().equals("glomers.readers") && linesBeforeErrors.size() < MAX_FACTS) {
+            linesBeforeErrors.put(entry.thread(), message);
         } else if (message.equals("Relative time begins now")) {
             facts.add(Fact.BEGUN);
             beganAt = Double.isNaN(beganAt) ? entry.seconds() : beganAt;

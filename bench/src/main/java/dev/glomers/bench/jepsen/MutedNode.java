@@ -1,5 +1,6 @@
 package dev.glomers.bench.jepsen;
 
+import dev.glomers.bench.sim.InterleavedLines;
 import dev.glomers.bench.sim.NodeLine;
 import dev.glomers.bench.sim.NodeMistake;
 import dev.glomers.bench.sim.NodeProblem;
@@ -47,8 +48,12 @@ record MutedNode(String node, double seconds, Sentences mistake, Optional<Answer
 
     private static final String WHY_MALFORMED = "This is malformed because:";
 
-    /** Reads an entry "Error!" of the thread that reads a node's stdout. */
-    static MutedNode of(String node, LogEntry error) {
+    /**
+     * Reads an entry "Error!" of the thread that reads a node's stdout.
+     *
+     * @param previousLine what the node printed before the bad line; empty if that is unknown
+     */
+    static MutedNode of(String node, LogEntry error, String previousLine) {
         List<String> lines = error.more();
         String thrown = lines.isEmpty() ? "" : lines.get(0);
         Matcher invalid = INVALID.matcher(thrown);
@@ -59,19 +64,19 @@ record MutedNode(String node, double seconds, Sentences mistake, Optional<Answer
         if (gone.matches()) {
             return undeliverable(node, error, false, "{:dest \"" + gone.group(1) + "\"}");
         }
-        return new MutedNode(node, error.seconds(), mistake(thrown, lines), Optional.empty());
+        return new MutedNode(node, error.seconds(), mistake(thrown, lines, previousLine), Optional.empty());
     }
 
-    private static Sentences mistake(String thrown, List<String> lines) {
+    private static Sentences mistake(String thrown, List<String> lines, String previousLine) {
         if (thrown.endsWith("printed a line to STDOUT which was not well-formed JSON:")) {
-            return ofLine(lines.size() > 1 ? lines.get(1) : "");
+            return ofLine(previousLine, lines.size() > 1 ? lines.get(1) : "");
         }
         if (thrown.contains("Malformed network message. Node ")) {
             int why = lines.indexOf(WHY_MALFORMED);
             Object message = parsed(String.join(" ", lines.subList(1, why < 0 ? lines.size() : why)));
             // Maelstrom reads a blank line as a message without any field.
             boolean isBlank = message instanceof Map<?, ?> map && map.equals(Map.of(Keyword.of("body"), Map.of()));
-            return ofLine(isBlank ? "" : Json.text(EdnJson.of(message)));
+            return ofLine(previousLine, isBlank ? "" : Json.text(EdnJson.of(message)));
         }
         Matcher noObject = NO_OBJECT.matcher(thrown);
         if (!noObject.matches()) {
@@ -88,12 +93,15 @@ record MutedNode(String node, double seconds, Sentences mistake, Optional<Answer
         return new Sentences("it printed a message whose \"body\" is " + kind + ", not an object", FORM);
     }
 
-    private static Sentences ofLine(String line) {
+    private static Sentences ofLine(String previousLine, String line) {
+        byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
         try {
-            NodeLine.read(line.getBytes(StandardCharsets.UTF_8), rest -> {});
+            NodeLine.read(bytes, rest -> {});
             return new Sentences("it printed a line that made the engine fail: " + line, FORM);
         } catch (NodeMistake e) {
-            return e.advice();
+            return InterleavedLines.mistake(previousLine.getBytes(StandardCharsets.UTF_8), bytes)
+                    .orElse(e)
+                    .advice();
         }
     }
 

@@ -29,7 +29,8 @@ public record NodeEnd(int status, Optional<Panic> panic, String lastLine, int lo
     }
 
     private String fix() {
-        return panic.map(Panic::fix).orElse(status == 0 ? "read messages from stdin until it ends" : "");
+        String fix = panic.map(Panic::fix).orElseGet(() -> Panic.fixOf(lastLine));
+        return fix.isEmpty() && panic.isEmpty() && status == 0 ? "read messages from stdin until it ends" : fix;
     }
 
     /** {@code exit status 1. It said: no memory}. */

@@ -10,7 +10,6 @@ import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.sim.RunningNode;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.checkers.text.Sentences;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -172,14 +171,16 @@ public final class NodeProcess implements RunningNode {
         return thread;
     }
 
+    /** Makes the same writes as Maelstrom, so that the node can read a part of a line. */
     private void writeStdin() throws IOException, InterruptedException {
-        try (OutputStream out = new BufferedOutputStream(process.getOutputStream())) {
+        try (OutputStream out = process.getOutputStream()) {
             for (byte[] line = stdin.take(); line != POISON; line = stdin.take()) {
-                out.write(line);
-                out.write('\n');
-                if (stdin.isEmpty()) {
+                for (int from = 0; from < line.length; from += Packet.BLOCK_BYTES) {
+                    out.write(line, from, Math.min(Packet.BLOCK_BYTES, line.length - from));
                     out.flush();
                 }
+                out.write('\n');
+                out.flush();
                 unreadInput.read(weight(line));
             }
         } finally {

@@ -88,6 +88,24 @@ record Cluster(
         return plan.roleOf(id).stop().gracePeriod();
     }
 
+    /**
+     * Maelstrom kills only the process that it has started, closes its stdin, and then reads its output until that ends. So
+     * it never ends a test in which a script has started a program that ignores the end of its input. This tries that out
+     * with one node, so call it just before {@link #stop}.
+     */
+    void warnIfMaelstromWouldHang() {
+        if (!plan.workload().isOfMaelstrom() || plan.nodeRoles().size() > 1 || plan.hasServers()) {
+            return;
+        }
+        TestNode node = node(plan.nodes().get(0));
+        if (node.running().filter(RunningNode::outlivesInputInChild).isPresent()) {
+            node.warn(Sentences.withHint(
+                    "has started another process, and did not exit when its stdin was closed. Maelstrom kills only the first"
+                            + " process, and can then wait forever for the output of the other one",
+                    "in a script, write exec before the program that it starts, or exit at the end of stdin"));
+        }
+    }
+
     /** Stops every node, and returns their crashes. */
     List<NodeFailure> stop() {
         List<NodeFailure> crashes = new ArrayList<>();

@@ -324,6 +324,9 @@ public final class Session {
             }
             throw e;
         }
+        if (setup.wantsAllWarnings) {
+            run.cluster().warnIfMaelstromWouldHang();
+        }
         stopNodes(run);
         if (!isMeasured) {
             measure(run);

@@ -23,10 +23,15 @@ public enum FaultModel {
      * millisecond early, all as on Maelstrom. The first kill comes after some work, and only kills between work count as
      * tested.
      */
-    V4(4);
+    V4(4),
+    /**
+     * Such nodes see what they would on Maelstrom: its JSON, its writes to stdin, its order of one sender's messages, its
+     * pause after init, and its seq-kv and lww-kv. Their threads can lose the processor when they print.
+     */
+    V5(5);
 
     /** The model of new tests. */
-    public static final FaultModel LATEST = V4;
+    public static final FaultModel LATEST = V5;
 
     private final int version;
 

@@ -4,6 +4,8 @@ import static dev.glomers.bench.sim.Network.NANOS_PER_MILLI;
 
 import dev.glomers.bench.sim.Network.Receiver;
 import dev.glomers.node.Timer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
@@ -15,20 +17,29 @@ import org.jspecify.annotations.Nullable;
  * messages from other nodes. And whether a partition drops a message is decided when the reader takes it, not when it
  * is due.
  *
+ * <p>If the receiver {@linkplain Receiver#readsLate reads a message late}, and the next one follows closely, the first waits
+ * for the second, as it would in the pipe.
+ *
  * <p>As in Maelstrom 0.2.5, some messages for a killed node can wait for its next life.
  *
  * <p>If messages may overtake one another, the reader puts its message back when another one is due earlier. Nothing
- * overtakes {@code init}.
+ * overtakes {@code init}, or a message for which unread ones wait.
  */
 final class Inbox {
     /** How long Maelstrom's reader waits for a message before it looks whether its node was killed. */
     private static final long READ_NANOS = 1_000_000_000;
+
+    /** A process needs about this long to wake up and read. A message that is due by then follows closely. */
+    private static final long WAKE_UP_NANOS = 100_000;
 
     private final Network network;
     private final EventLoop loop;
     private final String id;
     private final Receiver receiver;
     private final PriorityQueue<Envelope> waiting = new PriorityQueue<>();
+    /** The messages that have arrived, and that the receiver will read together with the next one. */
+    private final List<Packet> unread = new ArrayList<>();
+
     private long nextSequence;
     private boolean open;
     private boolean closed;
@@ -83,6 +94,7 @@ final class Inbox {
         }
         if (network.overtakes()
                 && held != null
+                && unread.isEmpty()
                 && dueNanos < held.envelope.dueNanos
                 && !held.envelope.packet.type().equals("init")) {
             held.delivery.cancel();
@@ -117,6 +129,7 @@ final class Inbox {
             held.delivery.cancel();
             held = null;
         }
+        unread.clear();
         open = false;
         isKept = true;
         capacity = atMost;
@@ -142,6 +155,7 @@ final class Inbox {
     void close() {
         closed = true;
         waiting.clear();
+        unread.clear();
     }
 
     boolean isClosed() {
@@ -151,6 +165,7 @@ final class Inbox {
     /** No message arrives before this time, but for those that wait already. */
     void expectNothingBefore(long nanos) {
         nothingBeforeNanos = nanos;
+        announceHeld();
         tellReceiver();
     }
 
@@ -169,10 +184,27 @@ final class Inbox {
                 held = new Held(next, deliveryNanos, loop.schedule(deliveryNanos - loop.nowNanos(), this::deliver));
             }
         }
-        if (held != null && !isDelivering && !held.equals(expected)) {
-            expected = held;
-            receiver.expect(held.envelope.packet, Math.max(held.deliveryNanos, loop.nowNanos()));
+        announceHeld();
+    }
+
+    /** Tells the receiver which message it gets next, as soon as it is certain that no other one comes with it. */
+    private void announceHeld() {
+        if (held == null || isDelivering || closed || held.equals(expected)) {
+            return;
         }
+        long deliveryNanos = Math.max(held.deliveryNanos, loop.nowNanos());
+        if (!unread.isEmpty() || (mayBeFollowed(deliveryNanos) && receiver.readsLate(held.envelope.packet))) {
+            receiver.expectNothingBefore(deliveryNanos);
+        } else {
+            expected = held;
+            receiver.expect(held.envelope.packet, deliveryNanos);
+        }
+    }
+
+    /** Whether another message can follow closely on one that is delivered at this time. */
+    private boolean mayBeFollowed(long deliveryNanos) {
+        long nextDueNanos = waiting.isEmpty() ? Long.MAX_VALUE : waiting.element().dueNanos;
+        return Math.min(nextDueNanos, nothingBeforeNanos) <= deliveryNanos + WAKE_UP_NANOS;
     }
 
     /**
@@ -200,10 +232,28 @@ final class Inbox {
             // Before the node can send itself an answer. A client stops reading once it has its answer.
             readNext();
         }
-        receiver.receive(packet);
+        boolean isFollowed = held != null && held.deliveryNanos <= loop.nowNanos() + WAKE_UP_NANOS;
+        if (isFollowed && receiver.readsLate(packet)) {
+            unread.add(packet);
+        } else {
+            handOver(packet);
+        }
         isDelivering = false;
-        packet.keepOnlyText();
         readNext();
         tellReceiver();
+    }
+
+    /** Gives the receiver this message, after those that have waited for it. */
+    private void handOver(Packet packet) {
+        if (unread.isEmpty()) {
+            receiver.receive(packet);
+            packet.keepOnlyText();
+            return;
+        }
+        unread.add(packet);
+        List<Packet> together = List.copyOf(unread);
+        unread.clear();
+        receiver.receiveInOneRead(together);
+        together.forEach(Packet::keepOnlyText);
     }
 }

@@ -7,6 +7,7 @@ import dev.glomers.wire.Message;
 import dev.glomers.wire.RpcError;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +66,9 @@ public final class Network {
     private final Set<String> mayReplyLate = new TreeSet<>();
     /** The number of messages between servers, for latencies that depend on it. */
     private final Map<String, Integer> sentByKind = new TreeMap<>();
+
+    /** When the hop of each sender's latest message ends. */
+    private final Map<String, Long> hopEndsNanos = new LinkedHashMap<>();
 
     /** When a partition last dropped a message. */
     private long lastDropNanos = Long.MIN_VALUE;
@@ -233,6 +237,16 @@ public final class Network {
         mayAllReplyLate = true;
     }
 
+    /** What the receiver gets of a message. A client never looks at the order of keys or the spelling of numbers. */
+    public Message asDelivered(Message message) {
+        boolean isRewritten = isAtLeast(FaultModel.V5) && !Packet.isClient(message.dest());
+        return isRewritten ? MaelstromJson.rewrite(message) : message;
+    }
+
+    public boolean isAtLeast(FaultModel model) {
+        return connections.faultModel().isAtLeast(model);
+    }
+
     /**
      * Sends a message. It is a mistake if the sender or the receiver does not exist; the message is not counted then.
      */
@@ -260,7 +274,7 @@ public final class Network {
         if (wanted != null && isMisfit) {
             awaited.put(packet.dest(), new AwaitedReply(wanted.node, wanted.msgId, packet.message()));
         }
-        if (connections.faultModel().isAtLeast(FaultModel.V4)) {
+        if (isAtLeast(FaultModel.V4)) {
             packet.setId(nextMessageId++);
         }
         transmit(packet, true).forEach(delay -> inbox.put(packet, now + delay));
@@ -379,12 +393,25 @@ public final class Network {
     /** Draws how long a message takes without faults. */
     public long drawDelayNanos(Packet packet, RandomGenerator from) {
         if (packet.involvesClient()) {
-            return hopDelay.drawNanos(from);
+            return drawHopNanos(packet, from);
         }
         boolean isLate = latency.distribution() == Latency.Distribution.LATECOMERS
                 && latency.drawIsLate(sentByKind.merge(packet.kind(), 1, Integer::sum), from);
         long millis = isLate ? latency.drawLateMillis(from) : latency.drawMillis(from);
-        return (packet.isSegment() ? millis * NANOS_PER_MILLI : sleepNanos(millis)) + hopDelay.drawNanos(from);
+        return (packet.isSegment() ? millis * NANOS_PER_MILLI : sleepNanos(millis)) + drawHopNanos(packet, from);
+    }
+
+    /**
+     * Maelstrom has one thread that takes a sender's messages in turn. So only their latencies can change their order, and
+     * the hop of a message does not end before that of the sender's previous one.
+     */
+    private long drawHopNanos(Packet packet, RandomGenerator from) {
+        long nanos = hopDelay.drawNanos(from);
+        if (packet.isSegment() || !isAtLeast(FaultModel.V5)) {
+            return nanos;
+        }
+        long now = loop.nowNanos();
+        return hopEndsNanos.merge(packet.src(), now + nanos, Math::max) - now;
     }
 
     /** The delay of what is no packet, such as a window update. It needs no random number. */
@@ -503,6 +530,18 @@ public final class Network {
     @FunctionalInterface
     public interface Receiver {
         void receive(Packet packet);
+
+        /**
+         * Whether the receiver would read this message so late that one which follows closely has arrived too. It then gets
+         * them with {@link #receiveInOneRead}. The answer for a message must always be the same.
+         */
+        default boolean readsLate(Packet packet) {
+            return false;
+        }
+
+        default void receiveInOneRead(List<Packet> packets) {
+            packets.forEach(this::receive);
+        }
 
         default void receive(Segment segment) {}
 

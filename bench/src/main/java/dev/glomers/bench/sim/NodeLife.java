@@ -47,6 +47,7 @@ public final class NodeLife implements Receiver {
     private boolean hasExited;
     private boolean hasSeenDiskError;
     private @Nullable Sentences whyMuted;
+    private byte[] previousLine = {};
 
     /** Called after the exit, if the node has got its stop signal. */
     private @Nullable Runnable afterStop;
@@ -140,6 +141,20 @@ public final class NodeLife implements Receiver {
         notePeerTraffic(packet);
         doNowOrLater(() -> {
             node.receive(packet);
+            context.program().handled(node.mayWriteFiles());
+        });
+    }
+
+    @Override
+    public boolean readsLate(Packet packet) {
+        return node.readsLate(packet);
+    }
+
+    @Override
+    public void receiveInOneRead(List<Packet> packets) {
+        packets.forEach(this::notePeerTraffic);
+        doNowOrLater(() -> {
+            node.receiveInOneRead(packets);
             context.program().handled(node.mayWriteFiles());
         });
     }
@@ -249,7 +264,7 @@ public final class NodeLife implements Receiver {
     /** Sends a message. Mutes the node if the sender or the receiver does not exist. */
     public void send(Message message) {
         if (isHeard()) {
-            send(message, Packet.of(message));
+            send(message, Packet.of(network.asDelivered(message)));
         }
     }
 
@@ -288,12 +303,13 @@ public final class NodeLife implements Receiver {
     private void read(byte[] line, boolean isComplete) {
         try {
             Message message = NodeLine.read(line, this::warnOfTrailingText);
-            send(message, Packet.withJson(message));
+            send(message, Packet.withJson(network.asDelivered(message)));
         } catch (NodeMistake e) {
             if (isComplete && !sdkNotices.accept(line)) {
-                mute(e, true);
+                mute(InterleavedLines.mistake(previousLine, line).orElse(e), true);
             }
         }
+        previousLine = line;
     }
 
     private boolean isHeard() {
@@ -337,6 +353,11 @@ public final class NodeLife implements Receiver {
                             "print a line break after each message",
                             "The rest: " + text));
         }
+    }
+
+    /** Whether the node's stdout is a log, and not for messages. */
+    public boolean isServer() {
+        return isServer;
     }
 
     public MachineState machine() {

@@ -18,6 +18,16 @@ public interface RunningNode {
     /** Takes a message. The node may answer through its {@link NodeLife} at once or later. */
     void receive(Packet message);
 
+    /** See {@link Network.Receiver#readsLate}. */
+    default boolean readsLate(Packet message) {
+        return false;
+    }
+
+    /** Takes messages that are in the node's stdin together. */
+    default void receiveInOneRead(List<Packet> messages) {
+        messages.forEach(this::receive);
+    }
+
     /** Takes what arrives over TCP or UDP. Only a program that has sent such segments gets any. */
     default void receive(Segment segment) {}
 
@@ -30,8 +40,7 @@ public interface RunningNode {
     default void expect(Packet message, long atNanos) {}
 
     /**
-     * No message waits, and none comes before this time on the node's clock, so it may go on. The same exceptions as
-     * {@link #expect}.
+     * No message comes before this time on the node's clock, so it may go on. The same exceptions as {@link #expect}.
      */
     default void expectNothingBefore(long nanos) {}
 
@@ -50,6 +59,14 @@ public interface RunningNode {
      * its restart policy is. Returns false if nodes of this kind can't get signals.
      */
     default boolean requestStop() {
+        return false;
+    }
+
+    /**
+     * Whether the node has several processes, and does not exit soon after its stdin has been closed. False if that is not
+     * known. {@link #kill} must follow.
+     */
+    default boolean outlivesInputInChild() {
         return false;
     }
 

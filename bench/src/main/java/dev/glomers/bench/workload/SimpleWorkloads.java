@@ -5,6 +5,7 @@ import dev.glomers.bench.client.JsonEdn;
 import dev.glomers.bench.client.Rpc;
 import dev.glomers.bench.client.Schema;
 import dev.glomers.bench.client.WorkloadClient;
+import dev.glomers.bench.sim.FaultModel;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.generator.Generator;
 import dev.glomers.bench.workload.generator.Generators;
@@ -31,6 +32,7 @@ final class SimpleWorkloads {
     private static final Rpc ECHO = Rpc.of("echo", "echo", Schema.ANY);
     private static final Rpc GENERATE = Rpc.of("generate", "id", Schema.ANY);
     private static final Rpc TOPOLOGY = Rpc.of("topology");
+    private static final Rpc BROADCAST = Rpc.of("broadcast");
     private static final Rpc ADD = Rpc.of("add");
     private static final Plan READ = Plan.invoke("read", null);
     private static final Plan FINAL_READ = READ.with("final?", true);
@@ -65,9 +67,13 @@ final class SimpleWorkloads {
     }
 
     static Workload broadcast(WorkloadOptions options) {
-        ObjectNode topology = Json.object().set("topology", options.topology().toJson(options.nodes()));
-        Client client = new Client(
-                Optional.of(topology), Rpc.of("broadcast"), "message", "messages", Schema.listOf(Schema.ANY));
+        // Only the requests of this workload begin with their type on Maelstrom.
+        Function<Rpc, ObjectNode> beginning =
+                options.faultModel().isAtLeast(FaultModel.V5) ? rpc -> Json.body(rpc.type()) : rpc -> Json.object();
+        ObjectNode topology =
+                beginning.apply(TOPOLOGY).set("topology", options.topology().toJson(options.nodes()));
+        Function<Long, ObjectNode> fields = value -> beginning.apply(BROADCAST).put("message", value);
+        Client client = new Client(Optional.of(topology), BROADCAST, fields, "messages", Schema.listOf(Schema.ANY));
         return Workload.of(
                         () -> client,
                         withReads(options.seed(), Generators.counted(i -> Plan.invoke("broadcast", (long) i))),
@@ -77,7 +83,12 @@ final class SimpleWorkloads {
     }
 
     static Workload growOnlySet(WorkloadOptions options) {
-        Client client = new Client(Optional.empty(), ADD, "element", "value", Schema.listOf(Schema.ANY));
+        Client client = new Client(
+                Optional.empty(),
+                ADD,
+                element -> Json.object().put("element", element),
+                "value",
+                Schema.listOf(Schema.ANY));
         return Workload.of(
                         () -> client,
                         withReads(options.seed(), Generators.counted(i -> Plan.invoke("add", (long) i))),
@@ -102,7 +113,8 @@ final class SimpleWorkloads {
     }
 
     private static Workload counter(WorkloadOptions options, Generator ops) {
-        Client client = new Client(Optional.empty(), ADD, "delta", "value", Schema.INT);
+        Client client =
+                new Client(Optional.empty(), ADD, delta -> Json.object().put("delta", delta), "value", Schema.INT);
         return Workload.of(() -> client, ops, new CounterChecker())
                 .withoutCatchingErrors()
                 .withFinalGenerator(onEachThread(options.seed(), FINAL_READ));
@@ -126,22 +138,27 @@ final class SimpleWorkloads {
     }
 
     /**
-     * Sends numbers to the node in one field, and reads what it has from another. Any topology is sent before the first
+     * Sends numbers to the node in these fields, and reads what it has from another. Any topology is sent before the first
      * op.
      */
-    private record Client(Optional<ObjectNode> topology, Rpc update, String field, String readField, Schema value)
+    private record Client(
+            Optional<ObjectNode> topology,
+            Rpc update,
+            Function<Long, ObjectNode> fields,
+            String readField,
+            Schema value)
             implements WorkloadClient {
         @Override
         public void setUp(Exchange exchange) {
             topology.ifPresentOrElse(
-                    fields -> exchange.call(TOPOLOGY, fields, reply -> exchange.ok(null)), () -> exchange.ok(null));
+                    request -> exchange.call(TOPOLOGY, request, reply -> exchange.ok(null)), () -> exchange.ok(null));
         }
 
         @Override
         public void invoke(Op op, Exchange exchange) {
             if (!op.f().equals("read")) {
                 requireFunction(op, update.type());
-                exchange.call(update, Json.object().put(field, (Long) op.value()), reply -> exchange.ok(op.value()));
+                exchange.call(update, fields.apply((Long) op.value()), reply -> exchange.ok(op.value()));
                 return;
             }
             exchange.call(Rpc.of("read", readField, value), Json.object(), reply -> {

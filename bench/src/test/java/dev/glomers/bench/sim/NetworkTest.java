@@ -55,6 +55,27 @@ class NetworkTest {
         loop.runUntil(() -> there[0]);
     }
 
+    @ParameterizedTest
+    @CsvSource({"V5, true", "V4, false"})
+    void atEqualLatenciesTheMessagesOfOneSenderKeepTheirOrder(FaultModel model, boolean isInOrder) throws Exception {
+        Latency latency = new Latency(Latency.Distribution.CONSTANT, 0);
+        Network piped = new Network(
+                loop, latency, HopDelay.PIPES, DeliveryPolicy.drawn(new SplittableRandom(1)), NetworkLog.NONE);
+        piped.connections().use(model);
+        List<Packet> sent = new ArrayList<>();
+        List<Packet> received = new ArrayList<>();
+        piped.attach("n0", received::add);
+        piped.attach("n1", packet -> {});
+        for (int i = 0; i < 20; i++) {
+            sent.add(packet("n1", "n0", "{}"));
+            piped.send(sent.get(i));
+        }
+        runUntil(10);
+
+        assertEquals(20, received.size());
+        assertEquals(isInOrder, sent.equals(received));
+    }
+
     @Test
     void aReaderThatSleepsWholeMillisDeliversUpToOneMillisecondEarly() throws Exception {
         List<Long> micros = new ArrayList<>();

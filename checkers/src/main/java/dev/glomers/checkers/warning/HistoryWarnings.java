@@ -7,6 +7,7 @@ import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.checkers.text.UnitFormat;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,8 @@ public final class HistoryWarnings {
     /** One ok op in so many is few. */
     private static final int FEW = 20;
 
+    private static final long LARGE_OFFSET = 10_000_000;
+
     private static final Pattern TIMEOUT = Pattern.compile("(?i)time.{0,2}out");
 
     private HistoryWarnings() {}
@@ -32,8 +35,26 @@ public final class HistoryWarnings {
         MalformedReplies.of(history).ifPresent(remarks::add);
         UnsentValues.remark(history).ifPresent(remarks::add);
         onFewResults(history).ifPresent(remarks::add);
+        onLargeOffsets(history).ifPresent(remarks::add);
 
         return remarks;
+    }
+
+    /** Jepsen's checker of logs fills a vector up to the largest offset of each key. */
+    private static Optional<String> onLargeOffsets(History history) {
+        long largest = history.clientOps()
+                .filter(op -> op.isOk("send"))
+                .mapToLong(op -> Edn.at(op.value(), 0, 2, 0) instanceof Long offset ? offset : 0)
+                .max()
+                .orElse(0);
+        return largest < LARGE_OFFSET
+                ? Optional.empty()
+                : Optional.of(new Sentences(
+                                "A send got the offset " + largest
+                                        + ". Offsets may have gaps, but Maelstrom's checker needs time"
+                                        + " and memory in proportion to the largest one, and may never finish",
+                                "count the offsets of each key from 0, instead of taking them from a clock")
+                        .text());
     }
 
     /**

@@ -44,7 +44,11 @@ public final class MessageCauses {
         Optional<Sentences> blocked = new BlockedNodes(scene, journal).advice();
         Optional<Sentences> cause = isOpaque
                 ? blocked.or(() -> causes.ofSet().abandoned())
-                : causes.ofFailedRequests().or(() -> blocked).or(causes::ofWrongResults);
+                : new JoinedRequests(causes.traffic)
+                        .find()
+                        .or(causes::ofFailedRequests)
+                        .or(() -> blocked)
+                        .or(causes::ofWrongResults);
         return cause.map(Sentences::text);
     }
 
@@ -115,9 +119,10 @@ public final class MessageCauses {
             // The checker explains these, and they make all offsets look wrong.
             return Optional.empty();
         }
-        return new OffsetCauses(traffic, log)
-                .find()
-                .or(() -> new PollCauses(traffic, log).find(missing().toList()));
+        PollCauses polls = new PollCauses(traffic, log);
+        return polls.inOrderOfKeys()
+                .or(() -> new OffsetCauses(traffic, log).find())
+                .or(() -> polls.find(missing().toList()));
     }
 
     /** Follows a write that a later transaction had to see, unless it may have travelled in another form. */

@@ -2,6 +2,7 @@ package dev.glomers.bench.explain.causes;
 
 import dev.glomers.bench.explain.causes.KafkaCalls.Poll;
 import dev.glomers.bench.explain.causes.KafkaCalls.Send;
+import dev.glomers.bench.sim.ClojureOrder;
 import dev.glomers.checkers.picture.MissingValue;
 import dev.glomers.checkers.text.Sentences;
 import java.util.Collections;
@@ -13,10 +14,12 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Explains why a poll lacks an acknowledged message. */
+/** Explains why a poll lacks an acknowledged message, or has its messages in a wrong order. */
 record PollCauses(TestTraffic traffic, KafkaCalls log) {
     /** How many polls that skip are searched for what they have in common. */
     private static final int MAX_COMPARED = 20;
+
+    private static final int MIN_SHUFFLED = 6;
 
     private static final String STOP_AT_GAP =
             "end a poll at the first missing offset, since its message may still be on its way";
@@ -37,6 +40,27 @@ record PollCauses(TestTraffic traffic, KafkaCalls log) {
         return (unseen.isEmpty() ? neverPolled() : reported)
                 .flatMap(send -> lastPollFor(send).flatMap(poll -> explain(send, poll)).stream())
                 .findFirst();
+    }
+
+    /** Finds a poll whose offsets are in the order that Maelstrom gives the keys of an object. */
+    Optional<Sentences> inOrderOfKeys() {
+        return log.polls.stream()
+                .filter(PollCauses::isInOrderOfKeys)
+                .findFirst()
+                .map(
+                        poll -> Sentences.withHint(
+                                "%s with the offsets %s. Maelstrom gives them this order as the keys of a JSON object"
+                                        .formatted(poll.name(), TestTraffic.shown(poll.offsets())),
+                                "an object of more than " + ClojureOrder.MAX_ORDERED_KEYS
+                                        + " keys arrives in another order than it was sent, so sort its keys, or use an array"));
+    }
+
+    /** A few offsets can be in that order by chance. */
+    private static boolean isInOrderOfKeys(Poll poll) {
+        List<String> keys = poll.offsets().stream().map(String::valueOf).toList();
+        List<String> sorted =
+                poll.offsets().stream().sorted().map(String::valueOf).toList();
+        return keys.size() >= MIN_SHUFFLED && !keys.equals(sorted) && keys.equals(ClojureOrder.ofManyStrings(sorted));
     }
 
     /** For a history that the checker could not judge. A poll right after a send need not have the message. */

@@ -76,12 +76,18 @@ public record Panic(
         String where = origin == Origin.PROGRAM && colon >= 0
                 ? "in line " + place.substring(colon + 1) + " of " + place.substring(0, colon) + ", "
                 : "";
+        String fix = fixOf(message);
+        return fix.isEmpty() ? "" : where + fix;
+    }
+
+    /** How to fix the error with this message, which a program may also have logged itself. Empty if that is not certain. */
+    public static String fixOf(String message) {
         for (Map.Entry<String, String> each : FIXES.entrySet()) {
             Matcher known = Pattern.compile(each.getKey()).matcher(message);
             if (known.find()) {
                 StringBuilder text = new StringBuilder();
                 known.appendReplacement(text, each.getValue());
-                return where + text.substring(known.start());
+                return text.substring(known.start());
             }
         }
         return "";

@@ -50,6 +50,9 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
      */
     private static final int MAX_EARLY_BYTES = 4_000;
 
+    /** A node gets this long to exit after the end of its input. */
+    private static final long EXIT_NANOS = 2_000_000_000;
+
     /** Commands are numbered in the order of sending. The start of the tracer counts as the first. */
     private static final long START_COMMAND = 1;
 
@@ -65,6 +68,9 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
     /** Present if the node shares volumes. It then never runs at the same time as one of these. */
     private final Optional<VolumePeers> peers;
 
+    /** Empty if each read of stdin returns one whole message, as in the earlier fault models. */
+    private final Optional<StdinReads> reads;
+
     /** The offset that the tracer knows. A paused node learns of a new one only when it continues. */
     private Duration clockOffset;
 
@@ -73,7 +79,7 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
 
     private long sentCommands = START_COMMAND;
     private long completedCommands;
-    private long receivedMessages;
+    private long receivedInputs;
 
     /** The command that has already carried the next message, or {@link #NO_COMMAND}. */
     private long earlyCommand = NO_COMMAND;
@@ -97,7 +103,13 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
     /** Present once the node belongs to a replay that can be stopped. */
     private @Nullable Consumer<DebugReport> debugger;
 
-    TracedNode(TracedProgram program, NodeLife life, TracerProcess tracer, Optional<VolumePeers> peers) {
+    TracedNode(
+            TracedProgram program,
+            NodeLife life,
+            TracerProcess tracer,
+            Optional<VolumePeers> peers,
+            Optional<StdinReads> reads) {
+        this.reads = reads;
         this.peers = peers;
         this.program = program;
         this.life = life;
@@ -128,8 +140,11 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
 
     @Override
     public void expect(Packet message, long atNanos) {
-        byte[] line = message.stdinLine();
-        if (mayRunAhead() && line.length <= MAX_EARLY_BYTES) {
+        if (!mayRunAhead()) {
+            return;
+        }
+        byte[] line = input(List.of(message));
+        if (line.length <= MAX_EARLY_BYTES) {
             aheadUntilNanos = atNanos;
             earlyCommand = send(new TracerCommand.Input(atNanos, line, true));
         }
@@ -178,17 +193,31 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
 
     @Override
     public void receive(Packet message) {
+        receiveInOneRead(List.of(message));
+    }
+
+    @Override
+    public boolean readsLate(Packet message) {
+        return reads.isPresent() && reads.get().isLate(message);
+    }
+
+    @Override
+    public void receiveInOneRead(List<Packet> messages) {
         awaitStart();
-        receivedMessages++;
-        byte[] line = message.stdinLine();
-        report.told(line);
+        messages.forEach(message -> report.told(message.stdinLine()));
         if (earlyCommand == NO_COMMAND) {
             awaitCompletion(sentCommands);
         }
-        long command =
-                earlyCommand == NO_COMMAND ? send(new TracerCommand.Input(life.nowNanos(), line, false)) : earlyCommand;
+        receivedInputs++;
+        long command = earlyCommand == NO_COMMAND
+                ? send(new TracerCommand.Input(life.nowNanos(), input(messages), false))
+                : earlyCommand;
         earlyCommand = NO_COMMAND;
         awaitCompletion(command);
+    }
+
+    private byte[] input(List<Packet> messages) {
+        return reads.isPresent() ? reads.get().input(messages) : messages.get(0).stdinLine();
     }
 
     private void onDeadline() {
@@ -309,10 +338,10 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
 
     /** A step must be read at its own time and after the same messages, or else running ahead has changed the run. */
     private void checkIsInStep(TracerEvent.Idle idle) {
-        boolean isInStep = idle.stepNanos() == life.nowNanos() && idle.inputLines() == receivedMessages;
+        boolean isInStep = idle.stepNanos() == life.nowNanos() && idle.inputLines() == receivedInputs;
         if (!isInStep && !events.isMuted() && completedCommands > START_COMMAND) {
-            throw new IllegalStateException("a node did at " + life.nowNanos() + " ns, after " + receivedMessages
-                    + " messages, what it should do at " + idle.stepNanos() + " ns, after " + idle.inputLines());
+            throw new IllegalStateException("a node did at " + life.nowNanos() + " ns, after " + receivedInputs
+                    + " inputs, what it should do at " + idle.stepNanos() + " ns, after " + idle.inputLines());
         }
     }
 
@@ -492,6 +521,23 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
                 events.accept(event);
             }
         }
+    }
+
+    @Override
+    public boolean outlivesInputInChild() {
+        boolean isUndisturbed =
+                isBetweenSteps && debugger == null && program.disk().isEmpty() && !events.usesSockets();
+        if (!isUndisturbed || inspect().size() < 2) {
+            return false;
+        }
+        recordCpuTime();
+        exitStatus = NodeEnd.KILLED;
+        long endNanos = Math.max(life.nowNanos(), aheadUntilNanos);
+        tracer.send(new TracerCommand.EndInput(endNanos));
+        tracer.send(new TracerCommand.RunBefore(endNanos + EXIT_NANOS));
+        // This discards what the node does meanwhile, which is no part of the test. Only a node that still runs
+        // responds.
+        return tracer.requestCpuTime() != null;
     }
 
     @Override

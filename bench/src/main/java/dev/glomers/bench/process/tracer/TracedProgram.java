@@ -94,7 +94,8 @@ public record TracedProgram(
         }
         // The last life of the node may still hold locks on its files.
         temporary.awaitDyingUsers();
-        TracerProcess tracer = new TracerProcess(process(life));
+        long seed = seeds.nextLong(Long.MAX_VALUE);
+        TracerProcess tracer = new TracerProcess(process(life, seed));
         Optional<VolumePeers> peers = settings.container()
                 .filter(image -> !image.volumes().sharedTargets(life.id()).isEmpty())
                 .map(InImage::peers);
@@ -102,7 +103,8 @@ public record TracedProgram(
             // No other node may run meanwhile, or real time would decide what each finds in a shared volume.
             tracer.awaitFirstStep();
         }
-        TracedNode started = new TracedNode(this, life, tracer, peers);
+        Optional<StdinReads> reads = hasMaelstromsPipes(life) ? Optional.of(new StdinReads(seed)) : Optional.empty();
+        TracedNode started = new TracedNode(this, life, tracer, peers, reads);
         peers.ifPresent(others -> others.join(started));
         disk.ifPresent(simulated -> simulated.attach(started));
         observers.threads().attach(started);
@@ -111,7 +113,12 @@ public record TracedProgram(
         return started;
     }
 
-    private ProcessBuilder process(NodeLife life) throws IOException {
+    /** Whether the node's standard streams behave as they do when Maelstrom is at their other end. */
+    private boolean hasMaelstromsPipes(NodeLife life) {
+        return !life.isServer() && settings.faultModel().isAtLeast(FaultModel.V5);
+    }
+
+    private ProcessBuilder process(NodeLife life, long seed) throws IOException {
         NodeMachine machine = new NodeMachine(life.id(), node.addresses().get(0), settings.network(), temporary);
         Path ownStorage = machine.give(temporary.createWhileUsed(storage), "storage");
         Optional<Path> assertions = node.assertions();
@@ -119,7 +126,7 @@ public record TracedProgram(
         NodeCommand onMachine = assertions.isEmpty()
                 ? deployed
                 : deployed.withAssertionsIn(machine.give(assertions.get(), "assertions"));
-        List<String> command = tracerCommand(life, ownStorage);
+        List<String> command = tracerCommand(life, seed, ownStorage);
         command.addAll(settings.jvms().tracerFlags(machine));
         if (settings.preempts()) {
             Collections.addAll(command, "-J", javaAgent(machine));
@@ -186,15 +193,18 @@ public record TracedProgram(
      *
      * @param ownStorage the node's path of its storage
      */
-    private List<String> tracerCommand(NodeLife life, Path ownStorage) throws IOException {
+    private List<String> tracerCommand(NodeLife life, long seed, Path ownStorage) throws IOException {
         List<String> command =
                 new ArrayList<>(List.of(TracerProgram.ours().file().toString(), "-n"));
-        Collections.addAll(command, "-s", Long.toString(seeds.nextLong(Long.MAX_VALUE)));
+        Collections.addAll(command, "-s", Long.toString(seed));
         Collections.addAll(command, "-t", Long.toString(life.nowNanos()), "-p", "0");
         Collections.addAll(command, "-e", Long.toString(settings.date().getEpochSecond()));
         Collections.addAll(command, "-b", Integer.toString(OneCore.next()));
         Collections.addAll(command, "-a", node.addresses().get(0));
         command.addAll(monitoring.tracerFlags(temporary));
+        if (hasMaelstromsPipes(life)) {
+            command.add("-y");
+        }
         if (settings.faultModel() == FaultModel.V1) {
             command.add("-P");
         } else {

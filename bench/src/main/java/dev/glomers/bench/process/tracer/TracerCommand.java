@@ -14,9 +14,9 @@ sealed interface TracerCommand {
     record Advance(long toNanos) implements TracerCommand {}
 
     /**
-     * Gives the node a line on its stdin.
+     * Gives the node a line on its stdin, or several.
      *
-     * @param line the bytes of the line, which must not contain a line break
+     * @param line the bytes without the last line break, and with {@link TracerProtocol#LINE_BREAK} for any other
      * @param runsAhead whether the node first does what is due earlier, each step at its own time
      */
     @SuppressWarnings("ArrayRecordComponent") // Commands are never compared, and a copy of each line would be costly.
@@ -45,6 +45,9 @@ sealed interface TracerCommand {
 
     /** Signals the main process. The node ends when that process does. */
     record Stop(long atNanos, NodeCommand.StopSignal signal) implements TracerCommand {}
+
+    /** Closes the node's stdin. */
+    record EndInput(long atNanos) implements TracerCommand {}
 
     /** Kills the node. The tracer responds with the last segments of the node's connections, and exits. */
     record Kill(long atNanos) implements TracerCommand {}

@@ -25,6 +25,12 @@ final class TracerProtocol {
     /** The tracer exits with this code if it has failed itself, which says nothing about the node. */
     static final int EXIT_TRACER_FAILED = 125;
 
+    /** In the text of an input, the node gets a line break in place of this byte. */
+    static final int LINE_BREAK = 0x1e;
+
+    /** At this byte, the node has a chance to read before it gets the rest. */
+    static final int END_OF_WRITE = 0x1f;
+
     private TracerProtocol() {}
 
     /** Writes the command as one line. The caller must flush the stream. */
@@ -77,6 +83,8 @@ final class TracerProtocol {
         } else if (command instanceof TracerCommand.Stop stop) {
             return stop.atNanos() + "!stop " + stop.signal().number()
                     + (stop.signal().isForProcessOne() ? " pid1" : "");
+        } else if (command instanceof TracerCommand.EndInput end) {
+            return end.atNanos() + "!end-of-input";
         } else if (command instanceof TracerCommand.Kill kill) {
             return kill.atNanos() + "!kill";
         }

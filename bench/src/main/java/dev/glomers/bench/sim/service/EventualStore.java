@@ -12,12 +12,16 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Two replicas. Before each request, a random replica is merged into a random replica, maybe the same one. Then a
- * random replica answers. Each value has the time of its write on the replica's Lamport clock, and the later value
- * wins. Two writes can have the same time. Then the winner is random, and may differ between replicas.
+ * Two replicas, of which a random one answers. Maelstrom 0.2.4 merges them before each request, but discards the result,
+ * so they never converge.
+ *
+ * <p>Up to fault model 4, the merge takes effect: a random replica is merged into a random replica, maybe the same one. Each
+ * value has the time of its write on the replica's Lamport clock, and the later value wins. Two writes can have the same
+ * time. Then the winner is random, and may differ between replicas.
  */
 final class EventualStore implements Service {
     private final RandomGenerator random;
+    private final boolean merges;
     private final List<Replica> replicas = List.of(new Replica(), new Replica());
     /** The keys whose values may differ between the replicas. */
     private final Set<JsonNode> unmerged = new LinkedHashSet<>();
@@ -29,7 +33,8 @@ final class EventualStore implements Service {
 
     private record Stamped(long time, JsonNode value) {}
 
-    EventualStore(RandomGenerator random) {
+    EventualStore(RandomGenerator random, boolean merges) {
+        this.merges = merges;
         this.random = random;
     }
 
@@ -39,7 +44,9 @@ final class EventualStore implements Service {
 
     @Override
     public Optional<ObjectNode> answer(String client, ObjectNode body) {
-        merge(draw(), draw());
+        if (merges) {
+            merge(draw(), draw());
+        }
         Replica answering = draw();
         KeyValueRequest request = new KeyValueRequest(body, true);
         JsonNode key = request.key();

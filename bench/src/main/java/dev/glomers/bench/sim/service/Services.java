@@ -1,5 +1,6 @@
 package dev.glomers.bench.sim.service;
 
+import dev.glomers.bench.sim.FaultModel;
 import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.sim.NodeMistake;
 import dev.glomers.bench.sim.Packet;
@@ -49,17 +50,18 @@ public final class Services {
     public static void start(Network network, Function<String, RandomGenerator> randomness, Consumer<String> warnings) {
         Services services = new Services(network, warnings);
         for (String id : IDS) {
-            Service service = create(id, randomness.apply(id));
+            Service service = create(id, randomness.apply(id), network.isAtLeast(FaultModel.V5));
             network.attach(id, packet -> services.receive(id, service, packet));
         }
     }
 
-    static Service create(String id, RandomGenerator random) {
+    /** @param hasQuirks whether the stores are as weak as those of Maelstrom 0.2.4, and not only as its manual says */
+    static Service create(String id, RandomGenerator random, boolean hasQuirks) {
         return switch (id) {
-            case "lin-kv" -> new SequentialStore(1, random);
+            case "lin-kv" -> new SequentialStore(1, random, false);
             case "lin-tso" -> timestamps();
-            case "lww-kv" -> new EventualStore(random);
-            case "seq-kv" -> new SequentialStore(32, random);
+            case "lww-kv" -> new EventualStore(random, !hasQuirks);
+            case "seq-kv" -> new SequentialStore(32, random, hasQuirks);
             default -> throw new IllegalArgumentException("no auxiliary node " + id + " among " + IDS);
         };
     }

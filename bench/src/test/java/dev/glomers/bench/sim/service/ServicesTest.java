@@ -117,7 +117,7 @@ class ServicesTest {
 
     @Test
     void timestampsRiseAndNoneIsGivenOutTwice() {
-        Service service = Services.create("lin-tso", new SplittableRandom(1));
+        Service service = Services.create("lin-tso", new SplittableRandom(1), false);
         for (int i = 0; i < 100; i++) {
             assertEquals("{\"type\":\"ts_ok\",\"ts\":" + i + "}", ask(service, "n" + i % 3, "{\"type\":\"ts\"}"));
         }
@@ -125,7 +125,7 @@ class ServicesTest {
 
     @Test
     void theLinearizableStoreAlwaysShowsTheLastWrite() {
-        Service service = Services.create("lin-kv", new SplittableRandom(1));
+        Service service = Services.create("lin-kv", new SplittableRandom(1), false);
         for (int i = 0; i < 100; i++) {
             write(service, "n" + i % 3, i);
             assertEquals(i, read(service, "n" + i % 2));
@@ -135,7 +135,7 @@ class ServicesTest {
     @Test
     void theSequentialStoreShowsAtMost32OldStatesAndNeverGoesBackForAClient() {
         for (long seed = 0; seed < 50; seed++) {
-            Service service = Services.create("seq-kv", new SplittableRandom(seed));
+            Service service = Services.create("seq-kv", new SplittableRandom(seed), false);
             SplittableRandom random = new SplittableRandom(seed);
             long last = -1;
             long stale = 0;
@@ -154,9 +154,31 @@ class ServicesTest {
     }
 
     @Test
+    void asOnMaelstromOnlyAClientThatIsMoreThan32ChangesBehindCanSeeTheSequentialStoreGoBack() {
+        assertEquals(0, countStepsBack(31));
+        assertTrue(countStepsBack(500) > 0);
+    }
+
+    private static int countStepsBack(int changes) {
+        int stepsBack = 0;
+        for (long seed = 0; seed < 50; seed++) {
+            Service service = Services.create("seq-kv", new SplittableRandom(seed), true);
+            write(service, "reader", -1);
+            for (int i = 0; i < changes; i++) {
+                write(service, "writer", i);
+            }
+            long first = read(service, "reader");
+            long second = read(service, "reader");
+            assertTrue(Math.min(first, second) >= changes - 32, "seed " + seed);
+            stepsBack += second < first ? 1 : 0;
+        }
+        return stepsBack;
+    }
+
+    @Test
     void changesOfTheSequentialStoreActOnItsNewestState() {
         for (long seed = 0; seed < 50; seed++) {
-            Service service = Services.create("seq-kv", new SplittableRandom(seed));
+            Service service = Services.create("seq-kv", new SplittableRandom(seed), false);
             for (int i = 0; i < 20; i++) {
                 write(service, "n1", i);
             }
@@ -173,7 +195,7 @@ class ServicesTest {
     void aWriteWithoutEffectMayActOnAnOldStateOfTheSequentialStore() {
         TreeSet<Long> shown = new TreeSet<>();
         for (long seed = 0; seed < 50; seed++) {
-            Service service = Services.create("seq-kv", new SplittableRandom(seed));
+            Service service = Services.create("seq-kv", new SplittableRandom(seed), false);
             write(service, "n1", 1);
             assertEquals(
                     "{\"type\":\"cas_ok\"}",
@@ -199,7 +221,7 @@ class ServicesTest {
         int lost = 0;
         int forgotten = 0;
         for (long seed = 0; seed < 100; seed++) {
-            Service service = Services.create("lww-kv", new SplittableRandom(seed));
+            Service service = Services.create("lww-kv", new SplittableRandom(seed), false);
             write(service, "n1", 1);
             write(service, "n2", 2);
             forgotten += read(service, "n2") != 2 ? 1 : 0;
@@ -212,10 +234,11 @@ class ServicesTest {
         assertTrue(forgotten > 5 && forgotten < 95, "reads of one's own write that fail in 100: " + forgotten);
     }
 
-    @Test
-    void replicasOfTheEventualStoreComeToAgree() {
+    @ParameterizedTest
+    @CsvSource({"false, 1", "true, 2"})
+    void replicasOfTheEventualStoreComeToAgreeOnlyWithoutMaelstromsQuirk(boolean hasQuirks, int values) {
         for (long seed = 0; seed < 50; seed++) {
-            Service service = Services.create("lww-kv", new SplittableRandom(seed));
+            Service service = Services.create("lww-kv", new SplittableRandom(seed), hasQuirks);
             for (int i = 0; i < 20; i++) {
                 write(service, "n1", i);
             }
@@ -226,7 +249,7 @@ class ServicesTest {
             for (int i = 0; i < 50; i++) {
                 shown.add(read(service, "n1"));
             }
-            assertEquals(1, shown.size(), "seed " + seed);
+            assertEquals(values, shown.size(), "seed " + seed);
         }
     }
 
@@ -237,7 +260,7 @@ class ServicesTest {
     }
 
     private static List<String> conversation(String id) {
-        Service service = Services.create(id, new Seed(7).fork(id).stream());
+        Service service = Services.create(id, new Seed(7).fork(id).stream(), true);
         List<String> answers = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
             answers.add(ask(service, "n" + i % 3, "{\"type\":\"write\",\"key\":" + i % 7 + ",\"value\":" + i + "}"));
