@@ -6,6 +6,8 @@
 
 (when glomers.patching/known-release?
   (require 'glomers.readers 'glomers.nemeses)
+  (when (Boolean/getBoolean "glomers.traced")
+    (require 'glomers.pipes 'glomers.starts))
   (when (System/getenv "GLOMERS_STORAGE")
     (require 'glomers.launch)))
 

@@ -3,7 +3,8 @@
 
   At the end of its stream, and after a line that is not a message, Maelstrom's thread reads no further line, but loops until the
   test ends. That uses a whole core, and virtual time stands still meanwhile."
-  (:require [glomers.patching :refer [wrap!]])
+  (:require [clojure.tools.logging :as log]
+            [glomers.patching :refer [wrap!]])
   (:import (clojure.lang IDeref)))
 
 (defn- while-reading
@@ -19,3 +20,18 @@
          (fn [start]
            (fn [process running? node last-lines & more]
              (apply start process (while-reading running? last-lines) node last-lines more)))))
+
+; A bad line can be the second half of a mistake, so Glomers needs the line before it for its explanation. See the class MutedNode.
+(def ^:private previous-line (ThreadLocal.))
+
+(wrap! 'maelstrom.process 'parse-msg
+       (fn [parse]
+         (fn [node line]
+           (let [previous (.get ^ThreadLocal previous-line)]
+             (.set ^ThreadLocal previous-line line)
+             (try
+               (parse node line)
+               (catch Exception failure
+                 (when previous
+                   (log/log "glomers.readers" :info nil previous))
+                 (throw failure)))))))

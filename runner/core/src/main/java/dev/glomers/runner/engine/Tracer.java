@@ -31,8 +31,8 @@ public final class Tracer {
     HarnessOutcome run(long seed, Test test) throws InterruptedException {
         int core = freeCores.take();
         try {
-            return test.run(
-                    List.of(program, "-s", Long.toString(seed), "-p", Integer.toString(core), "-r", TracerReport.FILE));
+            return test.run(List.of(
+                    program, "-y", "-s", Long.toString(seed), "-p", Integer.toString(core), "-r", TracerReport.FILE));
         } finally {
             freeCores.add(core);
         }
