@@ -36,12 +36,18 @@
     (when (or (not= first-draw same-seed) (= first-draw other-seed))
       "the partitions do not follow from the seed")))
 
+; Whoever builds an image with another version expects only the parts that apply to every version.
+(defn- problem-of-release []
+  (when (and (= "0.2.4" (System/getProperty "glomers.expected-version")) (not known-release?))
+    "its jar does not identify itself as release 0.2.4"))
+
 (defn- problems []
   (try
     ; Only tests with these faults load them.
     (when known-release?
       (require 'glomers.network 'glomers.nodes))
-    (or (seq (doall (concat (keep problem-of-wrapped (distinct @wrapped)) (keep problem-of-deferred @deferred))))
+    (or (some-> (problem-of-release) list)
+        (seq (doall (concat (keep problem-of-wrapped (distinct @wrapped)) (keep problem-of-deferred @deferred))))
         (some-> (problem-of-partitions) list))
     (catch Throwable failure
       [(str "its check fails with " (first (string/split-lines (str failure))))])))

@@ -229,6 +229,24 @@ final class MaelstromPatchIT {
     }
 
     @Test
+    void theCheckReportsAJarThatIsNotTheExpectedRelease() throws Exception {
+        String problem = "does not identify itself";
+        write("META-INF/maven/maelstrom/maelstrom", "pom.properties", "version=0.2.5\n");
+
+        assertTrue(problemsIfExpecting("0.2.4").contains(problem));
+        assertFalse(problemsIfExpecting("0.2.5").contains(problem));
+        write("META-INF/maven/maelstrom/maelstrom", "pom.properties", "version=0.2.4\n");
+        assertFalse(problemsIfExpecting("0.2.4").contains(problem));
+    }
+
+    private String problemsIfExpecting(String version) throws Exception {
+        run(
+                "nil",
+                Map.of("JAVA_TOOL_OPTIONS", "-Dglomers.patch-problems=problems -Dglomers.expected-version=" + version));
+        return Files.readString(folder.resolve("problems"));
+    }
+
+    @Test
     void aLibraryThatTestsDoNotNeedIsLoadedOnceAtItsFirstCall() throws Exception {
         write("META-INF/maven/maelstrom/maelstrom", "pom.properties", "version=0.2.4\n");
         write("jepsen", "web.clj", "(ns jepsen.web) (println :loaded) (defn serve! [port] port)");
