@@ -43,16 +43,23 @@ final class HarnessAbilitiesTest {
 
     private static Preflight.Harness abilities(String harness, boolean isHere) {
         return EngineChoice.abilities(
-                harness, isHere, () -> harness.startsWith("bench") ? Fault.labels() : List.of("partition"));
+                harness,
+                isHere,
+                () -> harness.startsWith("bench") ? Fault.labels() : List.of("partition"),
+                "it is off");
     }
 
     @Test
     void aMaelstromIsOnlyAskedForItsFaultsIfItNeedsMoreThanPartitions() {
         List<String> asked = new ArrayList<>();
-        Preflight.Harness newer = EngineChoice.abilities("maelstrom 0.2.5", false, () -> {
-            asked.add("faults");
-            return List.of("kill", "partition", "pause");
-        });
+        Preflight.Harness newer = EngineChoice.abilities(
+                "maelstrom 0.2.5",
+                false,
+                () -> {
+                    asked.add("faults");
+                    return List.of("kill", "partition", "pause");
+                },
+                "");
         assertEquals(List.of(), Preflight.problems(experiment("matrix: {nemesis: [none, partition]}\n"), newer));
         assertEquals(List.of(), asked);
         assertEquals(List.of(), Preflight.problems(experiment("options: {nemesis: \"pause,kill\"}\n"), newer));
@@ -64,12 +71,12 @@ final class HarnessAbilitiesTest {
     }
 
     @Test
-    void aFaultThatMaelstromLacksIsRefusedWithTheWayToGetIt() {
+    void aFaultThatMaelstromLacksIsRefusedWithTheReason() {
         assertEquals(
                 """
                 x.yaml:5:24: nemesis: found "reset", which the engine does not support; remove it, or choose --engine simulator, which has it
                     expected a fault that maelstrom 0.2.4 has: none, partition
-                x.yaml:5:31: nemesis: found "kill, partition,slow", which the engine does not support; use Maelstrom 0.2.4 with the patch of Glomers, which adds it: leave out --no-maelstrom-patch, and build an older image again. Or choose --engine simulator
+                x.yaml:5:31: nemesis: found "kill, partition,slow", which the engine does not support; the patch of Glomers adds this fault, but it is off. --engine simulator has the fault too
                     expected a fault that maelstrom 0.2.4 has: none, partition""",
                 problems(
                         "matrix:\n  nemesis: [partition, reset, \"kill, partition,slow\", none]\n", "maelstrom 0.2.4"));

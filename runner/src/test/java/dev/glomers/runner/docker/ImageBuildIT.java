@@ -11,6 +11,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -118,6 +120,22 @@ final class ImageBuildIT {
 
         assertEquals(1, stale.output().lines().filter(warning::equals).count(), stale.output());
         assertFalse(fresh.output().contains("Warning"), fresh.output());
+    }
+
+    @Test
+    void theBuildSaysThatThePatchDoesNotFit() throws Exception {
+        Path tarball = folder.resolve("maelstrom.tar.bz2");
+        // The stand-in has no Clojure, so it brings the result of docker/check-patch with it.
+        MaelstromImage.writeRelease(tarball, Map.of("PATCH_PROBLEM", "a has no b\n"));
+        String sha256 = DigestUtils.sha256Hex(Files.readAllBytes(tarball));
+
+        String output = Command.glomers(
+                        "image", "build", "--tag", TAG, "--maelstrom-tarball=" + tarball, "--sha256=" + sha256)
+                .run()
+                .expect(0)
+                .output();
+
+        assertTrue(output.contains("without the patch of Glomers, because a has no b"), output);
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.apache.commons.codec.digest.DigestUtils;
@@ -59,7 +60,7 @@ final class MaelstromImage {
                 PathUtils.deleteDirectory(CONTEXT);
             }
             copyBuildContext(Files.createDirectories(CONTEXT));
-            writeRelease();
+            writeRelease(release(), Map.of());
             isWritten = true;
         }
         return CONTEXT;
@@ -87,13 +88,17 @@ final class MaelstromImage {
                 .expect(0);
     }
 
-    private static void writeRelease() throws IOException {
-        Files.createDirectories(release().getParent());
-        try (OutputStream file = Files.newOutputStream(release());
+    /** @param files more files beside Maelstrom's script, with their texts */
+    static void writeRelease(Path tarball, Map<String, String> files) throws IOException {
+        Files.createDirectories(tarball.getParent());
+        try (OutputStream file = Files.newOutputStream(tarball);
                 TarArchiveOutputStream tar = new TarArchiveOutputStream(new BZip2CompressorOutputStream(file, 1))) {
             // The Dockerfile replaces this script by docker/maelstrom.
             add(tar, "maelstrom/maelstrom", new byte[0]);
             add(tar, "maelstrom/lib/maelstrom.jar", jar());
+            for (Map.Entry<String, String> each : files.entrySet()) {
+                add(tar, "maelstrom/" + each.getKey(), each.getValue().getBytes(UTF_8));
+            }
         }
     }
 

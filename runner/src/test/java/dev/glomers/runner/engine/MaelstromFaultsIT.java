@@ -131,7 +131,7 @@ final class MaelstromFaultsIT {
         Printed printed = start(experiment, "--engine=local", MaelstromPatch.FLAG);
 
         assertEquals(2, printed.exitCode());
-        assertTrue(printed.err().contains("leave out " + MaelstromPatch.FLAG), printed::toString);
+        assertTrue(printed.err().contains(MaelstromPatch.FLAG + " turns it off"), printed::toString);
         assertFalse(Files.exists(folder.resolve("results/trial")));
     }
 

@@ -89,10 +89,21 @@ public final class Maelstrom {
 
     /** Says that the tests run without our patch, although the user has not turned it off. */
     public Optional<String> patchWarning() {
-        return patchProblem
-                .filter(problem -> patch.isOn())
-                .map(problem -> "Maelstrom runs without the patch of Glomers, because " + problem
-                        + ". So tests take longer, and the same seed gives each configuration other partitions.");
+        return patchProblem.filter(problem -> patch.isOn()).map(MaelstromPatch::warning);
+    }
+
+    /** Explains why a fault of our patch is not among {@link #faults}, as a clause in which "it" is the patch. */
+    public String whyUnpatched() {
+        if (patchProblem.isPresent()) {
+            return "it does not fit this Maelstrom, because " + patchProblem.get();
+        }
+        if (!name.equals(MaelstromPatch.RELEASE)) {
+            return "it adds faults only to " + MaelstromPatch.RELEASE;
+        }
+        return patch.turnedOffBy()
+                .map(choice -> choice + " turns it off")
+                .orElse("this Maelstrom does not load it, as happens in an image from an earlier version of Glomers,"
+                        + " and with any start script other than the release's");
     }
 
     /**

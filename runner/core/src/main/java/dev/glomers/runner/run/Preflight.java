@@ -7,11 +7,11 @@ import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.support.yaml.Location;
 import dev.glomers.bench.support.yaml.Problem;
 import dev.glomers.bench.workload.Workloads;
-import dev.glomers.runner.engine.MaelstromPatch;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.support.UserError;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -24,50 +24,63 @@ public final class Preflight {
     /**
      * What a harness such as {@code maelstrom 0.2.4} supports. It is asked for faults only if a cell has others than
      * partitions.
+     *
+     * @param whyUnpatched see {@link dev.glomers.runner.engine.Maelstrom#whyUnpatched}
      */
-    public record Harness(String name, boolean isBench, boolean playsScenarios, Supplier<List<String>> faults) {}
+    public record Harness(
+            String name, boolean isBench, boolean playsScenarios, Supplier<List<String>> faults, String whyUnpatched) {}
+
+    /** A key of a cell whose value the harness does not support. */
+    record Unsupported(String key, String expected, String fix) {}
 
     private Preflight() {}
 
     public static List<Problem> problems(Experiment experiment, Harness harness) {
         Set<Problem> problems = new LinkedHashSet<>();
         for (Cell cell : experiment.cells()) {
-            Unsupported unsupported = (key, expected, fix) -> problems.add(new Problem(
-                    experiment.file().toString(),
-                    cell.origins().getOrDefault(key, Location.START),
-                    key,
-                    "\"" + cell.parameters().getOrDefault(key, "") + "\", which the engine does not support",
-                    expected,
-                    fix));
-            if (cell.parameters().containsKey(SCENARIO) && !harness.playsScenarios) {
-                unsupported.report(
-                        SCENARIO,
-                        "no scenario: " + harness.name + " can't run one",
-                        "remove it, or choose --engine simulator, which runs scenarios");
-            }
-            boolean isFound = harness.playsScenarios
-                    || harness.isBench && Workloads.builtInNames().contains(cell.workload());
-            if (Workloads.isOnlyOurs(cell.workload()) && !isFound) {
-                unsupported.report(
-                        WorkloadLoader.WORKLOAD,
-                        "a workload that " + harness.name + " has: " + String.join(", ", Workloads.names()),
-                        "choose --engine simulator, which has it");
-            }
-            if (!harness.isBench && cell.node() instanceof NodeSpec.Services) {
-                unsupported.report(
-                        "command",
-                        "a single node: " + harness.name + " can't run services",
-                        "choose --engine simulator, which runs them");
-            }
-            if (!harness.isBench) {
-                cell.options()
-                        .forEach((name, value) -> TestOption.of(name)
-                                .filter(option -> !option.isInMaelstrom(value, harness.faults))
-                                .ifPresent(option -> unsupported.report(
-                                        name, onlyOfMaelstrom(option, harness), fix(option, value))));
+            for (Unsupported each : unsupported(cell, harness)) {
+                problems.add(new Problem(
+                        experiment.file().toString(),
+                        cell.origins().getOrDefault(each.key, Location.START),
+                        each.key,
+                        "\"" + cell.parameters().getOrDefault(each.key, "") + "\", which the engine does not support",
+                        each.expected,
+                        each.fix));
             }
         }
         return List.copyOf(problems);
+    }
+
+    static List<Unsupported> unsupported(Cell cell, Harness harness) {
+        List<Unsupported> found = new ArrayList<>();
+        if (cell.parameters().containsKey(SCENARIO) && !harness.playsScenarios) {
+            found.add(new Unsupported(
+                    SCENARIO,
+                    "no scenario: " + harness.name + " can't run one",
+                    "remove it, or choose --engine simulator, which runs scenarios"));
+        }
+        boolean isFound = harness.playsScenarios
+                || harness.isBench && Workloads.builtInNames().contains(cell.workload());
+        if (Workloads.isOnlyOurs(cell.workload()) && !isFound) {
+            found.add(new Unsupported(
+                    WorkloadLoader.WORKLOAD,
+                    "a workload that " + harness.name + " has: " + String.join(", ", Workloads.names()),
+                    "choose --engine simulator, which has it"));
+        }
+        if (!harness.isBench && cell.node() instanceof NodeSpec.Services) {
+            found.add(new Unsupported(
+                    "command",
+                    "a single node: " + harness.name + " can't run services",
+                    "choose --engine simulator, which runs them"));
+        }
+        if (!harness.isBench) {
+            cell.options()
+                    .forEach((name, value) -> TestOption.of(name)
+                            .filter(option -> !option.isInMaelstrom(value, harness.faults))
+                            .ifPresent(option -> found.add(new Unsupported(
+                                    name, onlyOfMaelstrom(option, harness), fix(option, value, harness)))));
+        }
+        return found;
     }
 
     /**
@@ -89,14 +102,10 @@ public final class Preflight {
         }
     }
 
-    private interface Unsupported {
-        void report(String key, String expected, String fix);
-    }
-
-    private static String fix(TestOption option, String value) {
+    private static String fix(TestOption option, String value, Harness harness) {
         return option.isInMaelstrom(value, Fault::labelsOfMaelstrom)
-                ? "use Maelstrom 0.2.4 with the patch of Glomers, which adds it: leave out " + MaelstromPatch.FLAG
-                        + ", and build an older image again. Or choose --engine simulator"
+                ? "the patch of Glomers adds this fault, but " + harness.whyUnpatched
+                        + ". --engine simulator has the fault too"
                 : "remove it, or choose --engine simulator, which has it";
     }
 

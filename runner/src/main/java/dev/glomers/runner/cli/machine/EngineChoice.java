@@ -29,6 +29,7 @@ import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.run.CellInputs;
 import dev.glomers.runner.run.Preflight;
+import dev.glomers.runner.run.SupportedCells;
 import dev.glomers.runner.support.UserError;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -119,7 +120,7 @@ public final class EngineChoice {
      * An engine that can run. {@code other} says how to get the other harness instead, if that can run the
      * experiment.
      */
-    public record Chosen(Engine engine, String reason, ClockOption.Choice clock, String other)
+    public record Chosen(Engine engine, String reason, SupportedCells supported, ClockOption.Choice clock, String other)
             implements AutoCloseable {
         /** {@code the simulator 1.1.0, in virtual time. For the real Maelstrom, use --engine maelstrom.} */
         public String describe() {
@@ -158,6 +159,11 @@ public final class EngineChoice {
      * @throws Handover.Finished if the whole command has run in a Linux container
      */
     public Chosen choose(Experiment experiment, Path results, StoreDetail detail) {
+        return choose(experiment, results, detail, false);
+    }
+
+    /** @param skipsUnsupported whether the engine has to run only the cells that it supports */
+    public Chosen choose(Experiment experiment, Path results, StoreDetail detail, boolean skipsUnsupported) {
         EmbeddedEngine bench = new EmbeddedEngine(detail);
         NodeInputs own = NodeInputs.ofFiles(List.of(results, experiment.file()));
         Supplier<Optional<String>> problemOfNodes =
@@ -174,13 +180,18 @@ public final class EngineChoice {
                             + " that was built with --target bench\n    build the image without that, or use --engine simulator");
         }
         engine.maelstrom().ifPresent(harness -> harness.use(patch()));
-        ExperimentArgument.refuse(
-                Preflight.problems(experiment, abilities(engine.harness(), engine == bench, engine::faults)));
-        Preflight.requirePlans(experiment);
+        String whyUnpatched = engine.maelstrom().map(Maelstrom::whyUnpatched).orElse("");
+        Preflight.Harness abilities = abilities(engine.harness(), engine == bench, engine::faults, whyUnpatched);
+        if (!skipsUnsupported) {
+            ExperimentArgument.refuse(Preflight.problems(experiment, abilities));
+        }
+        SupportedCells supported = SupportedCells.of(experiment.cells(), abilities);
+        Preflight.requirePlans(experiment.only(supported.cells()));
         return new Chosen(
                 engine,
                 name == Name.auto && engine == bench ? "the default" : "asked for",
-                clock.apply(engine, experiment.cells(), home.nodeLauncher(), TracerProgram::ours, problemOfNodes),
+                supported,
+                clock.apply(engine, supported.cells(), home.nodeLauncher(), TracerProgram::ours, problemOfNodes),
                 other(experiment, engine));
     }
 
@@ -206,7 +217,8 @@ public final class EngineChoice {
         String here = maelstromDirectory()
                 .map(directory -> LocalMaelstrom.in(directory, home).harness())
                 .orElse("");
-        boolean isSupported = Preflight.problems(experiment, abilities("maelstrom", false, Fault::labelsOfMaelstrom))
+        boolean isSupported = Preflight.problems(
+                        experiment, abilities("maelstrom", false, Fault::labelsOfMaelstrom, ""))
                 .isEmpty();
         return isSupported && HarnessKind.of(here) != HarnessKind.SIMULATOR
                 ? " For the real Maelstrom, use --engine "
@@ -246,9 +258,10 @@ public final class EngineChoice {
     }
 
     /** @param isHere whether the harness runs in this JVM, where it can read scenario files */
-    public static Preflight.Harness abilities(String harness, boolean isHere, Supplier<List<String>> faults) {
+    public static Preflight.Harness abilities(
+            String harness, boolean isHere, Supplier<List<String>> faults, String whyUnpatched) {
         boolean isBench = HarnessKind.of(harness) == HarnessKind.SIMULATOR;
-        return new Preflight.Harness(harness, isBench, isBench && isHere, faults);
+        return new Preflight.Harness(harness, isBench, isBench && isHere, faults, whyUnpatched);
     }
 
     /** The limits of a cell if the experiment sets none. */

@@ -12,6 +12,7 @@ import dev.glomers.runner.cli.common.Home;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.engine.Docker;
 import dev.glomers.runner.engine.GlomersImage;
+import dev.glomers.runner.engine.MaelstromPatch;
 import dev.glomers.runner.engine.image.Checkout;
 import dev.glomers.runner.engine.image.ImageBuild;
 import dev.glomers.runner.engine.image.MaelstromRelease;
@@ -197,6 +198,9 @@ public final class ImageBuildCommand extends GlomersCommand {
         if (built.cleared() > 0) {
             terminal.println(
                     "Removed " + Plural.of(built.cleared(), "image") + " that earlier builds left without a name.");
+        }
+        if (!image.hasBench()) {
+            MaelstromPatch.warningOf(tag, image).ifPresent(warning -> terminal.text("Warning: " + warning));
         }
         String option = tag.equals(EngineChoice.DEFAULT_IMAGE) ? "" : " --image " + tag;
         String engine = image.hasBench() ? "docker" : EngineNames.MAELSTROM;

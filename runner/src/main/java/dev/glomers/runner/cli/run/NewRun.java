@@ -12,6 +12,7 @@ import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.run.ImageCommit;
 import dev.glomers.runner.run.Provenance;
+import dev.glomers.runner.run.SupportedCells;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -38,6 +39,7 @@ record NewRun(
         provenance.put(RunManifest.VERSION, Version.number());
         provenance.putAll(Provenance.ofNodes(cells(), false));
         provenance.putAll(chosen.engine().provenance());
+        chosen.supported().skipped().ifPresent(skipped -> provenance.put(SupportedCells.FACT, skipped));
         boolean isDirty = "true".equals(provenance.get("git-dirty"));
         RunInputs inputs = home.inputFiles().of(experiment, chosen.engine(), isDirty);
         provenance.putAll(inputs.facts());

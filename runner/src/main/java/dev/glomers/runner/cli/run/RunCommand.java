@@ -101,6 +101,12 @@ public final class RunCommand extends ArchiveCommand {
     @Mixin
     private CellSelection selection = new CellSelection();
 
+    @Option(
+            names = "--skip-unsupported",
+            description = "Skip the tests that the engine does not support, such as those with a fault that Maelstrom"
+                    + " lacks, and name what they need. Default: refuse the whole run.")
+    private boolean skipsUnsupported;
+
     @Mixin
     private ResumeOption resume = new ResumeOption();
 
@@ -214,8 +220,14 @@ public final class RunCommand extends ArchiveCommand {
         if (!isDryRun) {
             ImageBuildCommand.offerMissing(engineChoice, experiment.cells(), terminal());
         }
-        try (EngineChoice.Chosen chosen = engineChoice.choose(experiment, archive.folder(), StoreDetail.FEW_IF_VALID)) {
-            ShardOption.Part part = shards.of(experiment.cells(), chosen.engine());
+        try (EngineChoice.Chosen chosen =
+                engineChoice.choose(experiment, archive.folder(), StoreDetail.FEW_IF_VALID, skipsUnsupported)) {
+            chosen.supported().skipped().ifPresent(terminal()::text);
+            if (chosen.supported().cells().isEmpty()) {
+                terminal().text("Nothing to run on " + chosen.describe());
+                return requireBuiltToPass(ExitCode.MET);
+            }
+            ShardOption.Part part = shards.of(chosen.supported().cells(), chosen.engine());
             List<Cell> cells = part.cells();
             if (cells.isEmpty()) {
                 terminal().println("Nothing to run" + part.note() + ": there are fewer tests than shards.");
