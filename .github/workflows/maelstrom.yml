@@ -22,12 +22,11 @@ jobs:
         include:
           - name: faults
             command: |
-              .ci/keep-going ./mvnw -Dit.test=MaelstromFaultsIT verify
+              ./mvnw --batch-mode --no-transfer-progress -DskipTests package
+              .ci/keep-going ./mvnw -Dtest=MaelstromFaultsIT test
               .ci/check-skips /dev/null
           - name: verdicts
-            command: |
-              ./glomers --version
-              measurements/official-verdicts
+            command: measurements/official-verdicts
     steps:
       - uses: actions/checkout@v7
         with:
@@ -60,6 +59,6 @@ jobs:
         uses: actions/upload-artifact@v7
         with:
           name: test-reports-${{ matrix.name }}-attempt-${{ github.run_attempt }}
-          path: "**/target/failsafe-reports"
+          path: "**/target/surefire-reports"
           if-no-files-found: ignore
           retention-days: 14
