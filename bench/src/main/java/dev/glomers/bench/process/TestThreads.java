@@ -1,5 +1,6 @@
 package dev.glomers.bench.process;
 
+import dev.glomers.bench.process.os.ProcessCpu;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,6 +37,15 @@ public final class TestThreads {
 
     public static void stopWaiting() {
         WAITS.remove(Thread.currentThread());
+    }
+
+    /** The CPU time of the tracers that a test is running, and of their nodes. */
+    public static Duration cpuTimeOfNodes(Thread test) {
+        List<Process> nodes;
+        synchronized (NODES) {
+            nodes = List.copyOf(NODES.getOrDefault(test, List.of()));
+        }
+        return nodes.stream().map(node -> ProcessCpu.ofTree(node.toHandle())).reduce(Duration.ZERO, Duration::plus);
     }
 
     /** Interrupts a test, and kills its nodes in virtual time. */

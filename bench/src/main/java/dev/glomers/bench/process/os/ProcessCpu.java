@@ -33,11 +33,20 @@ public final class ProcessCpu {
     public static Duration total() {
         // Parents are read first, so a process that is reaped meanwhile is missed once, and never counted twice.
         Duration finished = ofFinishedWork();
-        try (Stream<ProcessHandle> descendants = ProcessHandle.current().descendants()) {
-            return finished.plus(TICK.multipliedBy(descendants
+        return finished.plus(of(ProcessHandle.current().descendants()));
+    }
+
+    /** The CPU time of a running process, and of all that it has started. This too reads the list of all processes. */
+    public static Duration ofTree(ProcessHandle root) {
+        return of(Stream.of(root)).plus(of(root.descendants()));
+    }
+
+    private static Duration of(Stream<ProcessHandle> processes) {
+        try (processes) {
+            return TICK.multipliedBy(processes
                     .flatMap(process -> ProcessEntry.read(process.pid()).stream())
                     .mapToLong(ProcessEntry::cpuTicks)
-                    .sum()));
+                    .sum());
         }
     }
 }

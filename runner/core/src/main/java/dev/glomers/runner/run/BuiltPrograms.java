@@ -22,6 +22,7 @@ final class BuiltPrograms {
     private final NodeFiles files;
     private final Probes probes = new Probes();
     private final Map<String, List<Path>> byCell = new LinkedHashMap<>();
+    private final Map<String, NodeSpec> undecided = new LinkedHashMap<>();
 
     /** A single program takes all cells, as a named executable does. */
     BuiltPrograms(Path named, NodeFiles files, List<Cell> cells) throws InterruptedException {
@@ -32,9 +33,13 @@ final class BuiltPrograms {
             return;
         }
         List<Challenge> challenges = Challenge.of(cells);
-        new Assignment(named, files, challenges, probes)
-                .choose(challenges)
-                .forEach((challenge, programs) -> challenge.cells().forEach(cell -> byCell.put(cell.id(), programs)));
+        Assignment assignment = new Assignment(named, files, challenges, probes);
+        assignment.choose(challenges).forEach((challenge, programs) -> {
+            for (Cell cell : challenge.cells()) {
+                byCell.put(cell.id(), programs);
+                assignment.undecided(challenge).ifPresent(missing -> undecided.put(cell.id(), missing));
+            }
+        });
     }
 
     /** @param command the node of the cell, which still names the directory */
@@ -42,8 +47,8 @@ final class BuiltPrograms {
         NodeSetup setup = command.workplace().orElseThrow();
         List<Path> programs = byCell.getOrDefault(cell.id(), List.of());
         if (programs.isEmpty()) {
-            return new NodeSpec.Missing(
-                    CellStatus.NOT_HANDED_IN, setup.node() + " has no program that answers " + cell.workload() + ".");
+            String why = setup.node() + " has no program that answers " + cell.workload() + ".";
+            return undecided.getOrDefault(cell.id(), new NodeSpec.Missing(CellStatus.NOT_HANDED_IN, why));
         }
         // A planned cell takes one program, so among several it shows the one that has to be repaired.
         Optional<Path> broken = programs.stream()

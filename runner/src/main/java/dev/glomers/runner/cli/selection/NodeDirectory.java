@@ -106,19 +106,28 @@ public record NodeDirectory(String text, Path directory, NodeFiles files, Probes
         List<Challenge> asked = challenges.stream()
                 .filter(challenge -> challenge.cells().stream().anyMatch(wanted::contains))
                 .toList();
-        Map<Challenge, List<Path>> chosen = choose(new Assignment(directory, files, challenges, probes), asked);
+        Assignment assignment = new Assignment(directory, files, challenges, probes);
+        Map<Challenge, List<Path>> chosen = choose(assignment, asked);
         probes.timedOut().stream()
                 .filter(files.nodes()::contains)
                 .forEach(program -> out.accept("A probe of " + relative(program) + " did not end within "
-                        + Probes.LIMIT.toSeconds() + " s, so the program may support more workloads than were found."));
+                        + probes.limits() + ", so the program may support more workloads than were found."));
         Map<String, List<Variant>> byCell = new LinkedHashMap<>();
+        Map<Challenge, List<Path>> decided = new LinkedHashMap<>(chosen);
         chosen.forEach((challenge, programs) -> {
             if (!programs.isEmpty()) {
                 List<Variant> nodes = variants(named, programs);
                 challenge.cells().forEach(cell -> byCell.put(cell.id(), nodes));
+            } else {
+                assignment.undecided(challenge).ifPresent(missing -> {
+                    challenge.cells().forEach(cell -> byCell.put(cell.id(), Variant.only(missing)));
+                    decided.remove(challenge);
+                });
             }
         });
-        print(chosen);
+        if (!decided.isEmpty()) {
+            print(decided);
+        }
         files.nodes().stream().filter(probes::hasAnsweredNothing).findFirst().ifPresent(this::printHowToSelectWorkload);
         return byCell;
     }

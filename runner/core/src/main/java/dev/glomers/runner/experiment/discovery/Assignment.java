@@ -1,5 +1,7 @@
 package dev.glomers.runner.experiment.discovery;
 
+import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.experiment.discovery.Probes.Answer;
 import dev.glomers.runner.experiment.discovery.Probes.Question;
 import dev.glomers.runner.experiment.discovery.ProgramName.Fit;
@@ -12,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -53,6 +56,22 @@ public record Assignment(Path directory, NodeFiles files, List<Challenge> all, P
         }
         assignUntestable(chosen);
         return chosen;
+    }
+
+    /**
+     * What stands in for the node of a challenge without a program, if a probe for its workload had to be stopped. A faster
+     * machine might have found a program and failed it, so the challenge must not be skipped.
+     */
+    public Optional<NodeSpec> undecided(Challenge challenge) {
+        return files.nodes().stream()
+                .filter(program -> fit(program, challenge) == Fit.NONE)
+                .filter(program -> probes.hasTimedOut(new Question(program, challenge.workload())))
+                .findFirst()
+                .map(program -> new NodeSpec.Missing(
+                        CellStatus.NOT_BUILT,
+                        "It is unknown whether " + program.getFileName() + " answers " + challenge.workload()
+                                + ", because its probe did not end within " + probes.limits()
+                                + ". Name the program for this test, or leave the test out with --only."));
     }
 
     /** A broken draft must not hide the working solutions whose names fit as well as its own. */
@@ -260,8 +279,10 @@ public record Assignment(Path directory, NodeFiles files, List<Challenge> all, P
         return name(program).fit(challenge, siblings(challenge));
     }
 
+    /** If a probe had to be stopped, a fitting name decides, so that a slow machine does not skip the program. */
     private Answer answer(Path program, Challenge challenge) {
-        return probes.answer(new Question(program, challenge.workload()));
+        Question question = new Question(program, challenge.workload());
+        return probes.hasTimedOut(question) && isNamedFor(program, challenge) ? Answer.ALL : probes.answer(question);
     }
 
     private ProgramName name(Path program) {

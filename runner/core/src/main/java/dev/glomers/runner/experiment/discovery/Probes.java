@@ -4,6 +4,7 @@ import dev.glomers.bench.check.evidence.TestChecks;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Readiness;
 import dev.glomers.bench.plan.Role;
+import dev.glomers.bench.process.SearchBudget;
 import dev.glomers.bench.process.TestThreads;
 import dev.glomers.bench.process.os.DryRun;
 import dev.glomers.bench.process.tracer.TracerProgram;
@@ -15,8 +16,6 @@ import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.runner.experiment.NodeSpec;
-import java.lang.management.ManagementFactory;
-import java.lang.management.OperatingSystemMXBean;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +29,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,8 +38,12 @@ import java.util.stream.Stream;
  * when they get an unknown request, so one process can't be asked about several workloads.
  */
 public final class Probes {
-    public static final Duration LIMIT = Duration.ofSeconds(30);
-    private static final int MAX_SLOWDOWN = 10;
+    private static final Duration DEFAULT_CPU_LIMIT = Duration.ofSeconds(30);
+
+    /** The last resort, for a program that neither ends nor computes. */
+    private static final Duration WALL_LIMIT = Duration.ofMinutes(5);
+
+    private static final Duration BETWEEN_READINGS = Duration.ofSeconds(1);
     private static final Duration GRACE = Duration.ofSeconds(5);
     /** With one node, programs that choose a peer would crash. */
     private static final int NODES = 2;
@@ -67,9 +71,29 @@ public final class Probes {
 
     private final Set<Question> timedOut = ConcurrentHashMap.newKeySet();
 
-    /** The programs with a probe that reached its limit in real time. They may answer more than is known. */
+    private final Duration cpuLimit;
+
+    public Probes() {
+        this(DEFAULT_CPU_LIMIT);
+    }
+
+    /** @param cpuLimit the CPU time of a probe's nodes after which it is stopped. A busy machine does not use that up */
+    public Probes(Duration cpuLimit) {
+        this.cpuLimit = cpuLimit;
+    }
+
+    /** The programs with a probe that had to be stopped. They may answer more than is known. */
     public List<Path> timedOut() {
         return timedOut.stream().map(Question::program).distinct().sorted().toList();
+    }
+
+    boolean hasTimedOut(Question question) {
+        return timedOut.contains(question);
+    }
+
+    /** The limits of a probe, as words that can follow "within". */
+    public String limits() {
+        return cpuLimit.toSeconds() + " s of CPU time or " + WALL_LIMIT.toMinutes() + " min of real time";
     }
 
     /** A program can change any of the user's files, so a dry run starts none, and assumes the best of each. */
@@ -141,7 +165,7 @@ public final class Probes {
         thread.setDaemon(true);
         thread.start();
         try {
-            thread.join(Math.round(LIMIT.toMillis() * slowdown()));
+            await(thread);
             if (probe.isDone()) {
                 timedOut.remove(question);
                 return probe.get();
@@ -157,10 +181,13 @@ public final class Probes {
         }
     }
 
-    /** On a busy machine, a JVM needs more than the limit only to start, and its challenges would be skipped. */
-    private static double slowdown() {
-        OperatingSystemMXBean system = ManagementFactory.getOperatingSystemMXBean();
-        return Math.max(1, Math.min(MAX_SLOWDOWN, system.getSystemLoadAverage() / system.getAvailableProcessors()));
+    private void await(Thread probe) throws InterruptedException {
+        Supplier<Duration> elapsed = SearchBudget.stopwatch();
+        do {
+            probe.join(BETWEEN_READINGS.toMillis());
+        } while (probe.isAlive()
+                && TestThreads.cpuTimeOfNodes(probe).compareTo(cpuLimit) < 0
+                && elapsed.get().compareTo(WALL_LIMIT) < 0);
     }
 
     private static Answer probe(Question question, NodeFiles files) {
