@@ -95,7 +95,6 @@ final class ArchitectureIT {
             "nemesis.avoid.{FaultPattern,Injection}",
             "nemesis.coverage.{InjectionCounts,PointLedger}",
             "process.SearchBudget",
-            "process.races.Preemptions",
             "process.os.ProcessCpu",
             "regression",
             "session.divergence",

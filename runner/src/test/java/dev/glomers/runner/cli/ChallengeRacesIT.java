@@ -3,6 +3,7 @@ package dev.glomers.runner.cli;
 import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.needs.Need;
@@ -50,9 +51,8 @@ class ChallengeRacesIT {
         return node;
     }
 
-    /** The search ends at its first failure. Its large budget makes the result independent of the machine. */
     private Printed run(String source, String challenge) throws IOException, InterruptedException {
-        return run(SUITE, "--node", build(source), "--only", challenge, "--race-budget=2m-cpu");
+        return run(SUITE, "--node", build(source), "--only", challenge);
     }
 
     private Printed run(Path experiment, String... flags) {
@@ -68,8 +68,7 @@ class ChallengeRacesIT {
         String text =
                 "question: Who passes?\ncases: %s\nnodes: {student: %s}\n".formatted(SUITE, build("unguarded-map.go"));
 
-        Printed printed =
-                run(Files.writeString(directory.resolve("class.yaml"), text), "--only", "3b", "--race-budget=2m-cpu");
+        Printed printed = run(Files.writeString(directory.resolve("class.yaml"), text), "--only", "3b");
 
         assertEquals(ExitCode.MISSED.code(), printed.exitCode(), printed::toString);
         assertTrue(printed.out().contains("concurrent map"), printed::toString);
@@ -102,6 +101,19 @@ class ChallengeRacesIT {
         assertTrue(printed.out().contains("in the search for races)"), printed::toString);
         // Without the budget, the node would reach its compute limit, and get a warning.
         assertEquals(List.of(), onlyCell().warnings());
+    }
+
+    @Test
+    void aSearchThatReachesTheTimeoutIsNoPass() throws Exception {
+        String text = "question: Does it race?\nworkload: echo\nnode: %s\nrace-tests: true\ntimeout: 10s\n"
+                + "options: {node-count: 1, time-limit: 2}\n";
+        Path experiment = directory.resolve("gossip-glomers.yaml");
+
+        Printed printed = run(Files.writeString(experiment, text.formatted(build("overloaded-echo.go"))));
+
+        assertNotEquals(ExitCode.MET.code(), printed.exitCode(), printed::toString);
+        assertEquals(CellStatus.TIMED_OUT, onlyCell().status());
+        assertTrue(onlyCell().explanation().contains("test for races did not end"), printed::toString);
     }
 
     @Test

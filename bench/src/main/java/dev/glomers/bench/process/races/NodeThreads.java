@@ -28,6 +28,7 @@ public final class NodeThreads {
     private boolean isStarting;
 
     private int attemptsBeforeLife;
+    private int surveys;
     private boolean hasThreads;
     private boolean isLifeSurveyed;
 
@@ -121,9 +122,15 @@ public final class NodeThreads {
         return isLifeSurveyed;
     }
 
+    /** The surveys of this node, and one more if it is a JVM, whose agent has prepared its classes. */
+    int preparations() {
+        return surveys + (javaSites.hasPassAfter(-1) ? 1 : 0);
+    }
+
     void survey(int steps) {
         if (tracer != null) {
             tracer.survey(steps);
+            surveys++;
             isLifeSurveyed = true;
         }
     }

@@ -103,6 +103,11 @@ public final class Preemptions {
         return nodes.values().stream().anyMatch(NodeThreads::hasThreads);
     }
 
+    /** How often the sites of a node had to be found: by a survey, or by starting a JVM with the agent. */
+    public int preparations() {
+        return nodes.values().stream().mapToInt(NodeThreads::preparations).sum();
+    }
+
     /** The preemptions that have happened, in the order in which they were armed. */
     public List<HeldThread> held() {
         return nodes.values().stream()

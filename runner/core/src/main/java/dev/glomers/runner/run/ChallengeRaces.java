@@ -5,6 +5,7 @@ import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.results.CellResult;
+import dev.glomers.runner.archive.results.HarnessFailure;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
@@ -12,9 +13,11 @@ import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.experiment.compat.ReleasedChallenges;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The dense test with preemptions that follows a challenge whose node is a user's program, where races are the most common
@@ -44,24 +47,16 @@ public final class ChallengeRaces {
     /**
      * Returns the ids of up to two challenges for each program and workload: the first with one node, and the first with
      * several. A program may solve only the former, and runs more code in the latter.
-     *
-     * <p>With each id comes the number of challenges that its search stands for, and whose budget it gets. These are the
-     * challenge itself, and the later ones of its kind that are at least as large.
      */
-    public static Map<String, Integer> chooseCells(Experiment experiment, Engine engine) {
-        Map<List<Object>, Cell> chosen = new LinkedHashMap<>();
-        Map<String, Integer> challenges = new LinkedHashMap<>();
+    public static Set<String> chooseCells(Experiment experiment, Engine engine) {
+        Map<List<Object>, String> chosen = new LinkedHashMap<>();
         for (Cell cell : wantedCells(experiment)) {
             if (isCandidate(cell, engine)) {
                 String student = cell.parameters().getOrDefault(Experiment.NODE, "");
-                List<Object> kind = List.of(student, cell.node(), cell.workload(), nodeCount(cell) > 1);
-                Cell first = chosen.computeIfAbsent(kind, missing -> cell);
-                if (requests(cell) >= requests(first) && nodeCount(cell) >= nodeCount(first)) {
-                    challenges.merge(first.id(), 1, Integer::sum);
-                }
+                chosen.putIfAbsent(List.of(student, cell.node(), cell.workload(), nodeCount(cell) > 1), cell.id());
             }
         }
-        return challenges;
+        return new LinkedHashSet<>(chosen.values());
     }
 
     static List<Cell> wantedCells(Experiment experiment) {
@@ -127,6 +122,16 @@ public final class ChallengeRaces {
                 "The challenge's own test passed, and the metrics are from it. This is a further test for races, with "
                         + load(cell) + ".";
         return new Grading(both, grading.results(), grading.grade(), List.of(remark));
+    }
+
+    /** Grades a cell whose search has reached the timeout. A faster machine might have found a race, so it has not passed. */
+    static Grading gradeTimedOut(Cell cell, CellResult own, CellResult timedOut) {
+        HarnessFailure failure = new HarnessFailure(timedOut.status(), unfinished(timedOut));
+        return Grading.of(cell, own.with(failure), Optional.empty());
+    }
+
+    static String unfinished(CellResult last) {
+        return "The challenge's own test passed, but a further test for races did not end. " + last.explanation();
     }
 
     /**

@@ -1,74 +1,120 @@
 package dev.glomers.runner.run;
 
 import dev.glomers.bench.process.SearchBudget;
+import dev.glomers.bench.session.output.TestWork;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Tells one search for races when to end. It only cuts the search short, and changes nothing before that. Thread-safe. */
-final class RaceBudget {
-    private static final long TIMES_OWN_TEST = 2;
+/**
+ * Tells one search for races when to end. It only cuts the search short, and changes nothing before that. Work is counted
+ * as in {@link TestWork}, and the parameter {@code traffic} is that of the running test. Thread-safe.
+ */
+sealed interface RaceBudget {
+    /** Adds a test that has ended. */
+    void charge(long traffic, long preparation);
 
-    /** However cheap a challenge is, the search has to survey the node before it can preempt a thread. */
-    private static final Duration MIN_DEFAULT = Duration.ofSeconds(3);
+    boolean allowsFurtherTest();
 
-    /** The rest of the budget is for the final reads and the checkers. */
-    private static final int WIND_DOWN_PERCENT = 70;
-
-    /** A running test is looked at only once a second, so it has to be stopped a little early. */
-    private static final int STOP_PERCENT = 95;
-
-    /** A test asks before each op, and a reading of the CPU time goes through all processes of the machine. */
-    private static final Duration BETWEEN_READINGS = Duration.ofMillis(250);
-
-    private final Duration limit;
-    private final Supplier<Duration> spent;
-    private final Supplier<Duration> wallTime;
-
-    private Duration lastReading = Duration.ZERO;
-    private Duration lastSpent = Duration.ZERO;
-
-    /**
-     * @param given the user's budget, if any
-     * @param challenges how many challenges the search stands for. Each costs at least about as much as its own
-     * @param cpuTime the CPU time since the challenge's own test began
-     * @param wallTime the time since the search began, which is now
-     */
-    RaceBudget(Optional<SearchBudget> given, int challenges, Supplier<Duration> cpuTime, Supplier<Duration> wallTime) {
-        Duration ofOwnTest = cpuTime.get();
-        Duration usual = Collections.max(List.of(MIN_DEFAULT, ofOwnTest.multipliedBy(TIMES_OWN_TEST * challenges)));
-        boolean isCpuTime = given.map(SearchBudget::isCpuTime).orElse(true);
-        this.limit = given.map(SearchBudget::time).orElse(usual);
-        this.spent = isCpuTime ? () -> cpuTime.get().minus(ofOwnTest) : wallTime;
-        this.wallTime = wallTime;
-    }
-
-    Duration limit() {
-        return limit;
-    }
-
-    Duration spent() {
-        return spent.get();
-    }
-
-    /** Whether the clients must send no more requests, and no further test may begin. */
-    boolean mustWindDown() {
-        return hasSpent(WIND_DOWN_PERCENT);
-    }
+    /** Whether the clients must send no more requests. */
+    boolean mustWindDown(long traffic);
 
     /** Whether a test must end without a verdict. Nodes can stay busy with each other long after the last request. */
-    boolean mustStop() {
-        return hasSpent(STOP_PERCENT);
+    boolean mustStop(long traffic);
+
+    /** The default. It reads no clock, so a seed gives the same search on a slow, a fast and a busy machine. */
+    final class OfWork implements RaceBudget {
+        /** This is enough for three tests of a single node in a quiet challenge, or for one test of five nodes. */
+        private static final long MIN_LIMIT = 20_000;
+
+        /** The work beyond the limit is for the recovery and the final reads. */
+        private static final int STOP_FACTOR = 2;
+
+        private final long limit;
+        private int testsLeft;
+        private long spent;
+        private long lastPreparation;
+
+        /** @param ownMessages the number of messages in the challenge's own test */
+        OfWork(long ownMessages, int maxTests) {
+            this.limit = Math.max(MIN_LIMIT, ownMessages);
+            this.testsLeft = maxTests;
+        }
+
+        /** A test's preparation counts only against later tests, or a cluster of JVMs would never get a request. */
+        @Override
+        public synchronized void charge(long traffic, long preparation) {
+            spent += traffic + preparation;
+            lastPreparation = preparation;
+            testsLeft--;
+        }
+
+        /** A test is not worth its preparation if less work than that is left for its messages. */
+        @Override
+        public synchronized boolean allowsFurtherTest() {
+            return testsLeft > 0 && spent + lastPreparation < limit;
+        }
+
+        @Override
+        public synchronized boolean mustWindDown(long traffic) {
+            return spent + traffic >= limit;
+        }
+
+        @Override
+        public synchronized boolean mustStop(long traffic) {
+            return spent + traffic >= STOP_FACTOR * limit;
+        }
     }
 
-    private synchronized boolean hasSpent(int percent) {
-        Duration now = wallTime.get();
-        if (now.minus(lastReading).compareTo(BETWEEN_READINGS) >= 0) {
-            lastSpent = spent();
-            lastReading = now;
+    /** The time that the user has given. */
+    final class OfTime implements RaceBudget {
+        /** The rest of the budget is for the final reads and the checkers. */
+        private static final int WIND_DOWN_PERCENT = 70;
+
+        /** A test without messages is looked at only once a second, so it has to be stopped a little early. */
+        private static final int STOP_PERCENT = 95;
+
+        /** A test asks before each op, and a reading of the CPU time goes through all processes of the machine. */
+        private static final Duration BETWEEN_READINGS = Duration.ofMillis(250);
+
+        private final Duration limit;
+        private final Supplier<Duration> spent;
+        private final Supplier<Duration> wallTime;
+
+        private Duration lastReading = Duration.ZERO;
+        private Duration lastSpent = Duration.ZERO;
+
+        /** Both times count from the beginning of the search. */
+        OfTime(SearchBudget given, Supplier<Duration> cpuTime, Supplier<Duration> wallTime) {
+            this.limit = given.time();
+            this.spent = given.isCpuTime() ? cpuTime : wallTime;
+            this.wallTime = wallTime;
         }
-        return lastSpent.toMillis() * 100 >= limit.toMillis() * percent;
+
+        @Override
+        public void charge(long traffic, long preparation) {}
+
+        @Override
+        public boolean allowsFurtherTest() {
+            return !hasSpent(WIND_DOWN_PERCENT);
+        }
+
+        @Override
+        public boolean mustWindDown(long traffic) {
+            return hasSpent(WIND_DOWN_PERCENT);
+        }
+
+        @Override
+        public boolean mustStop(long traffic) {
+            return hasSpent(STOP_PERCENT);
+        }
+
+        private synchronized boolean hasSpent(int percent) {
+            Duration now = wallTime.get();
+            if (now.minus(lastReading).compareTo(BETWEEN_READINGS) >= 0) {
+                lastSpent = spent.get();
+                lastReading = now;
+            }
+            return lastSpent.toMillis() * 100 >= limit.toMillis() * percent;
+        }
     }
 }

@@ -6,13 +6,12 @@ import dev.glomers.bench.input.StoredPlan;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.SearchBudget;
-import dev.glomers.bench.process.races.Preemptions;
-import dev.glomers.bench.session.Session;
-import dev.glomers.bench.session.SessionObserver;
+import dev.glomers.bench.session.output.TestWork;
 import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Removal;
+import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.engine.Attempt;
-import dev.glomers.runner.engine.HarnessOutcome;
 import dev.glomers.runner.experiment.Cell;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,12 +20,14 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
  * Runs the tests of {@link ChallengeRaces} for a cell that has passed. Such a test fails the cell only if it passes without
  * preemptions, since no challenge asks for its rate. Its files then replace the cell's. Any other failure is a warning.
- * The search ends with its {@link RaceBudget}, but a failure that it has found is always followed up.
+ * The search ends with its {@link RaceBudget}, but a failure that it has found is always followed up. If one of its
+ * tests reaches the timeout, the cell has timed out.
  */
 final class RaceSearch {
     private static final String PURPOSE = "search for races";
@@ -47,17 +48,14 @@ final class RaceSearch {
      */
     record Result(GradedTest test, Optional<VerdictBasis> basis, Optional<String> warning) {}
 
-    /** The result of a test without a store does not say how often its threads were preempted. */
-    private static final class PreemptionCounter implements SessionObserver {
-        private Optional<Preemptions> ofLastAttempt = Optional.empty();
+    /** The engine could not bring a test of the search to its end. */
+    private static final class Unfinished extends Exception {
+        private static final long serialVersionUID = 1;
 
-        @Override
-        public void begins(Session session) {
-            ofLastAttempt = Optional.of(session.preemptions());
-        }
+        private final transient GradedTest test;
 
-        int count() {
-            return ofLastAttempt.map(all -> all.held().size()).orElse(0);
+        Unfinished(GradedTest test) {
+            this.test = test;
         }
     }
 
@@ -81,21 +79,33 @@ final class RaceSearch {
     private Result run(Supplier<Duration> cpuTime) throws IOException {
         double ownSeconds = seconds(own.duration());
         context.events().accept(new RunEvent.RaceSearchBegan(cell.planned().readableId(), cell.id(), ownSeconds));
-        RunOptions.Races races = context.options().races();
-        RaceBudget budget = new RaceBudget(races.budget(), races.cells().getOrDefault(cell.id(), 1), cpuTime, elapsed);
+        Optional<SearchBudget> given = context.options().races().budget();
+        Duration ofOwnTest = cpuTime.get();
+        Supplier<Duration> searchCpuTime = () -> cpuTime.get().minus(ofOwnTest);
+        RaceBudget budget = given.<RaceBudget>map(time -> new RaceBudget.OfTime(time, searchCpuTime, elapsed))
+                .orElseGet(() -> new RaceBudget.OfWork(ownMessages(), ChallengeRaces.rounds(cell)));
         Optional<GradedTest> failed = Optional.empty();
         try {
             failed = preemptUntilFailure(budget);
-            context.events()
-                    .accept(new RunEvent.RaceSearchEnded(
-                            cell.id(), seconds(budget.spent()), seconds(budget.limit()), preemptions));
+            Duration spent = (given.map(SearchBudget::isCpuTime).orElse(true) ? searchCpuTime : elapsed).get();
+            Double limit = given.map(time -> seconds(time.time())).orElse(null);
+            context.events().accept(new RunEvent.RaceSearchEnded(cell.id(), seconds(spent), limit, preemptions));
             return failed.isPresent() ? followUp(failed.get()) : result(own, Optional.empty());
+        } catch (Unfinished e) {
+            CellResult last = e.test.result();
+            return last.status() == CellStatus.TIMED_OUT
+                    ? result(own.withGrading(ChallengeRaces.gradeTimedOut(cell, own.result(), last)), Optional.empty())
+                    : result(own, Optional.of(ChallengeRaces.unfinished(last)));
         } catch (InterruptedException e) {
             // The stop switch remembers that the run has to end.
             return result(own, Optional.of(ChallengeRaces.interruption(failed.map(GradedTest::grading))));
         } finally {
             Removal.remove(work);
         }
+    }
+
+    private long ownMessages() {
+        return own.result().metrics().getOrDefault(Metric.MESSAGES.label(), 0.0).longValue();
     }
 
     private Result result(GradedTest test, Optional<String> warning) {
@@ -110,9 +120,9 @@ final class RaceSearch {
     }
 
     /** Tries one seed after another, and returns the test that failed. It gives up on a node that it could not preempt. */
-    private Optional<GradedTest> preemptUntilFailure(RaceBudget budget) throws IOException, InterruptedException {
-        int rounds = context.options().races().budget().isPresent() ? Integer.MAX_VALUE : ChallengeRaces.rounds(cell);
-        for (int round = 0; round < rounds && !budget.mustWindDown(); round++) {
+    private Optional<GradedTest> preemptUntilFailure(RaceBudget budget)
+            throws IOException, InterruptedException, Unfinished {
+        for (int round = 0; budget.allowsFurtherTest(); round++) {
             Optional<GradedTest> test = runWithin(budget, own.task().plan().seed() + round);
             Removal.remove(work);
             if (test.isEmpty() || !test.get().grading().hasPassed() || preemptions == 0) {
@@ -123,24 +133,29 @@ final class RaceSearch {
     }
 
     /** Runs a test with preemptions and without a store. Empty if the budget ended before the verdict. */
-    private Optional<GradedTest> runWithin(RaceBudget budget, long seed) throws IOException, InterruptedException {
+    private Optional<GradedTest> runWithin(RaceBudget budget, long seed)
+            throws IOException, InterruptedException, Unfinished {
         Cell dense = ChallengeRaces.testOf(cell, true);
-        PreemptionCounter counter = new PreemptionCounter();
         StopSwitch endOfBudget = new StopSwitch();
+        LongConsumer stopIfSpent = traffic -> {
+            if (budget.mustStop(traffic) && !endOfBudget.isStopped()) {
+                endOfBudget.stop();
+            }
+        };
+        TestWork done = new TestWork(stopIfSpent);
         Attempt unlimited = context.newAttempt(dense, work, PURPOSE);
         Attempt attempt = unlimited
-                .onlyForFailures(new Attempt.Search(result -> true, budget::mustWindDown, counter))
-                .withStatusListener(unlimited.onStatus().andThen(status -> {
-                    if (budget.mustStop()) {
-                        endOfBudget.stop();
-                    }
-                }));
+                .onlyForFailures(new Attempt.Search(result -> true, () -> budget.mustWindDown(done.traffic()), done))
+                .withStatusListener(unlimited.onStatus().andThen(status -> stopIfSpent.accept(done.traffic())));
         try {
             GradedTest test = endOfBudget.get(() -> runTest(dense, seed, attempt));
-            if (test.outcome() instanceof HarnessOutcome.Completed
-                    && !test.grading().isInconclusive()) {
-                preemptions += counter.count();
+            // Only the speed of threads decides whether a test that is being stopped still reaches its verdict.
+            if (endOfBudget.isStopped()) {
+                return Optional.empty();
             }
+            requireEnded(test);
+            budget.charge(done.traffic(), done.preparation());
+            preemptions += test.grading().isInconclusive() ? 0 : done.preemptions();
             return Optional.of(test);
         } catch (InterruptedException e) {
             context.throwIfStopped();
@@ -148,8 +163,15 @@ final class RaceSearch {
         }
     }
 
+    private static GradedTest requireEnded(GradedTest test) throws Unfinished {
+        if (test.result().harnessFailure().isPresent()) {
+            throw new Unfinished(test);
+        }
+        return test;
+    }
+
     /** Finds out whether the preemptions have caused a failure, and keeps the files that show it. */
-    private Result followUp(GradedTest failed) throws IOException, InterruptedException {
+    private Result followUp(GradedTest failed) throws IOException, InterruptedException, Unfinished {
         GradedTest control = rerun(failed, false, work.resolve("control"));
         if (control.grading().failure().isFailure()) {
             return result(own, Optional.of(keepOtherFailure(control, failed)));
@@ -165,14 +187,14 @@ final class RaceSearch {
 
     /** Runs a test again up to where the budget has ended its requests, and leaves its files in this directory. */
     private GradedTest rerun(GradedTest test, boolean preempts, Path directory)
-            throws IOException, InterruptedException {
+            throws IOException, InterruptedException, Unfinished {
         TestPlan actual = test.outcome().plan().orElse(test.task().plan());
         OptionalDouble end = actual.settings().limits().windDownSeconds();
         Cell dense = ChallengeRaces.testOf(cell, preempts);
         if (end.isPresent()) {
             dense = dense.withOptions(Map.of(TestOption.WIND_DOWN, Double.toString(end.getAsDouble())));
         }
-        return runTest(dense, actual.seed(), context.newAttempt(dense, directory, PURPOSE));
+        return requireEnded(runTest(dense, actual.seed(), context.newAttempt(dense, directory, PURPOSE)));
     }
 
     /** Replaces the cell's files by those of the test with the race, and returns that test as the cell's. */

@@ -72,8 +72,13 @@ public sealed interface RunEvent {
     /** A cell's own test has passed in this time. The search for races that follows can still fail the cell. */
     record RaceSearchBegan(@JsonIgnore String shown, String cell, double durationS) implements RunEvent {}
 
-    /** The times are CPU time, unless the user's budget is wall-clock time. They leave out the reruns of a failure. */
-    record RaceSearchEnded(String cell, double spentS, double budgetS, long preemptions) implements RunEvent {}
+    /**
+     * The times are CPU time, unless the user's budget is wall-clock time. They leave out the reruns of a failure.
+     *
+     * @param budgetS null unless the user has given a time
+     */
+    record RaceSearchEnded(
+            String cell, double spentS, @Nullable Double budgetS, long preemptions) implements RunEvent {}
 
     /**
      * A cell ended, or a try that will be repeated because of {@code retryReason}. If no request had an answer, the

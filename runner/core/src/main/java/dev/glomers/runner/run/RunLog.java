@@ -63,12 +63,13 @@ public record RunLog(RunWriter writer, Clock clock) implements Consumer<RunEvent
                     + Timing.show(search.durationS());
         }
         if (event instanceof RunEvent.RaceSearchEnded search) {
-            return "search for races ends: %s: %s checked in %s of a budget of %s"
+            Double budget = search.budgetS();
+            return "search for races ends: %s: %s checked in %s%s"
                     .formatted(
                             search.cell(),
                             Plural.of(search.preemptions(), "preemption"),
                             Timing.show(search.spentS()),
-                            Timing.show(search.budgetS()));
+                            budget == null ? "" : " of a budget of " + Timing.show(budget));
         }
         if (event instanceof RunEvent.CellEnded cell) {
             String grade = cell.grade() == Grade.NONE

@@ -5,7 +5,6 @@ import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -40,7 +39,7 @@ public record RunOptions(
                 true,
                 false,
                 false,
-                new Races(Map.of(), Optional.empty()));
+                new Races(Set.of(), Optional.empty()));
     }
 
     public RunOptions withJobs(OptionalInt number) {
@@ -68,7 +67,7 @@ public record RunOptions(
         return new RunOptions(jobs, retries, failsDisturbed, packsStores, isFailFast, twice, races);
     }
 
-    public RunOptions withRaceTests(Map<String, Integer> cells) {
+    public RunOptions withRaceTests(Set<String> cells) {
         return withRaces(new Races(cells, races.budget()));
     }
 
@@ -84,14 +83,14 @@ public record RunOptions(
     public Set<String> raceTested() {
         boolean isSkipped =
                 races.budget().filter(budget -> budget.time().isZero()).isPresent();
-        return isSkipped ? Set.of() : races.cells().keySet();
+        return isSkipped ? Set.of() : races.cells();
     }
 
     /**
      * @param cells the result of {@link ChallengeRaces#chooseCells}
-     * @param budget the time for each search. Empty for the default of {@link RaceBudget}
+     * @param budget the time for each search. Without it, a search counts its work
      */
-    public record Races(Map<String, Integer> cells, Optional<SearchBudget> budget) {}
+    public record Races(Set<String> cells, Optional<SearchBudget> budget) {}
 
     /**
      * Repeats cells whose harness crashed, left no results, or could not be started, and those that other programs

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.process.SearchBudget;
 import java.time.Duration;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RaceBudgetTest {
@@ -15,9 +14,8 @@ class RaceBudgetTest {
     private final CpuAccounts accounts = new CpuAccounts(() -> cpuTime);
     private final CpuAccounts.Account account = accounts.open();
 
-    private RaceBudget afterChallenge(int cpuSeconds, Optional<SearchBudget> given) {
-        pass(cpuSeconds, 0);
-        return new RaceBudget(given, 1, account::used, () -> wallTime);
+    private RaceBudget ofTime(String given) {
+        return new RaceBudget.OfTime(SearchBudget.parse(given).orElseThrow(), account::used, () -> wallTime);
     }
 
     private void pass(int cpuSeconds, int wallSeconds) {
@@ -26,39 +24,55 @@ class RaceBudgetTest {
     }
 
     @Test
-    void aSearchWindsDownAndThenStopsWithinTwiceTheCpuTimeOfItsChallenge() {
-        RaceBudget budget = afterChallenge(10, Optional.empty());
+    void aSearchWindsDownAfterAsManyMessagesAsItsChallengeHadAndStopsAfterTwiceAsMany() {
+        RaceBudget budget = new RaceBudget.OfWork(60_000, 2);
+        budget.charge(15_000, 5_000);
+
+        assertFalse(budget.mustWindDown(39_999));
+        assertTrue(budget.mustWindDown(40_000));
+        assertFalse(budget.mustStop(99_999));
+        assertTrue(budget.mustStop(100_000));
+    }
+
+    private static int countTests(RaceBudget budget, long traffic, long preparation) {
+        int tests = 0;
+        for (; budget.allowsFurtherTest(); tests++) {
+            budget.charge(traffic, preparation);
+        }
+        return tests;
+    }
+
+    @Test
+    void aQuietChallengeGetsSeveralTestsUnlessTheirPreparationIsExpensive() {
+        assertEquals(3, countTests(new RaceBudget.OfWork(400, 4), 1_500, 5_000));
+        assertEquals(2, countTests(new RaceBudget.OfWork(400, 2), 1_500, 5_000));
+        assertEquals(1, countTests(new RaceBudget.OfWork(400, 4), 1_500, 25_000));
+    }
+
+    @Test
+    void aGivenTimeIsAllThatCounts() {
+        RaceBudget budget = ofTime("20s-cpu");
+        budget.charge(1_000_000, 1_000_000);
 
         pass(10, 600);
-        assertFalse(budget.mustWindDown());
+        assertTrue(budget.allowsFurtherTest());
+        assertFalse(budget.mustWindDown(1_000_000));
         pass(5, 5);
-        assertTrue(budget.mustWindDown());
-        assertFalse(budget.mustStop());
+        assertFalse(budget.allowsFurtherTest());
+        assertTrue(budget.mustWindDown(0));
+        assertFalse(budget.mustStop(0));
         pass(4, 4);
-        assertTrue(budget.mustStop());
-    }
-
-    @Test
-    void aSearchGetsTheBudgetOfAllChallengesThatItStandsFor() {
-        pass(2, 0);
-
-        assertEquals(
-                Duration.ofSeconds(20), new RaceBudget(Optional.empty(), 5, account::used, () -> wallTime).limit());
-    }
-
-    @Test
-    void aCheapChallengeLeavesTimeForASurvey() {
-        assertEquals(Duration.ofSeconds(3), afterChallenge(1, Optional.empty()).limit());
+        assertTrue(budget.mustStop(0));
     }
 
     @Test
     void theUsersBudgetIsWallClockTimeUnlessItSaysCpu() {
-        RaceBudget wall = afterChallenge(1, SearchBudget.parse("1m"));
-        RaceBudget cpu = afterChallenge(0, SearchBudget.parse("1m-cpu"));
+        RaceBudget wall = ofTime("1m");
+        RaceBudget cpu = ofTime("1m-cpu");
 
         pass(30, 60);
-        assertTrue(wall.mustStop());
-        assertFalse(cpu.mustWindDown());
+        assertTrue(wall.mustStop(0));
+        assertFalse(cpu.mustWindDown(0));
     }
 
     @Test

@@ -58,6 +58,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -238,7 +239,7 @@ public final class RunCommand extends ArchiveCommand {
             }
             List<String> leftOut = own.leftOut(selection::picks);
             List<String> missing = engineChoice.missingLanguages(chosen, cells);
-            Map<String, Integer> raceTested = ChallengeRaces.chooseCells(experiment, chosen.engine());
+            Set<String> raceTested = ChallengeRaces.chooseCells(experiment, chosen.engine());
             if (isDryRun) {
                 printPlan(part, chosen, leftOut, options.jobs());
                 printRaceSearches(cells, options.withRaceTests(raceTested));
@@ -366,11 +367,11 @@ public final class RunCommand extends ArchiveCommand {
         if (count > 0) {
             String time = options.races()
                     .budget()
-                    .map(budget -> Timing.show(budget) + " each")
-                    .orElse("about twice the time of all tests");
+                    .map(budget -> "up to " + Timing.show(budget))
+                    .orElse("about as long as its test, or a few seconds");
             terminal()
                     .text("If your node has threads, a search for races follows " + Plural.of(count, "test")
-                            + ". That takes up to " + time + ". --race-budget 0 skips it.");
+                            + ". Each search takes " + time + ". --race-budget 0 skips them.");
         }
     }
 

@@ -54,7 +54,8 @@ final class RunFlags {
             names = "--race-budget",
             paramLabel = "TIME",
             description = "Give each search for races this time, such as `2m` or `2m-cpu`. `0` skips them."
-                    + " Default: at most twice the CPU time of its challenges, or 3 s if that is more.")
+                    + " Default: a search counts its work, and not its time, so its verdict does not depend on the"
+                    + " speed of the machine.")
     private @Nullable String raceBudget;
 
     /** @throws UserError if a value is wrong */
