@@ -159,8 +159,9 @@ final class NodeWarnings implements Consumer<Warning>, NodeProblem.Listener {
         originNanos = now();
     }
 
+    /** What happened while the nodes started is shown at the time 0. */
     private void show(Warning warning, long nanos) {
-        whenReady(() -> recorder.show(warning, "At " + Seconds.shown(nanos - originNanos) + ": "));
+        whenReady(() -> recorder.show(warning, "At " + Seconds.shown(Math.max(0, nanos - originNanos)) + ": "));
     }
 
     private void whenReady(Runnable showing) {

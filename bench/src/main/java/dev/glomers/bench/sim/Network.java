@@ -290,7 +290,7 @@ public final class Network {
         }
         log.sent(packet);
         List<Long> delays = policy.decide(packet, loop.nowNanos(), random -> {
-            List<Long> usual = List.of(drawDelayNanos(packet, random));
+            List<Long> usual = List.of(drawLatencyNanos(packet, random) + drawHopNanos(packet, random));
             for (BiFunction<Packet, List<Long>, List<Long>> fault : faults) {
                 List<Long> changed = fault.apply(packet, usual);
                 if (changed.size() == usual.size() && !changed.equals(usual)) {
@@ -390,15 +390,19 @@ public final class Network {
         misfitReplies = listener;
     }
 
-    /** Draws how long a message takes without faults. */
+    /** Draws how long a further copy of a message takes, which need not wait for the sender's other messages. */
     public long drawDelayNanos(Packet packet, RandomGenerator from) {
+        return drawLatencyNanos(packet, from) + hopDelay.drawNanos(from);
+    }
+
+    private long drawLatencyNanos(Packet packet, RandomGenerator from) {
         if (packet.involvesClient()) {
-            return drawHopNanos(packet, from);
+            return 0;
         }
         boolean isLate = latency.distribution() == Latency.Distribution.LATECOMERS
                 && latency.drawIsLate(sentByKind.merge(packet.kind(), 1, Integer::sum), from);
         long millis = isLate ? latency.drawLateMillis(from) : latency.drawMillis(from);
-        return (packet.isSegment() ? millis * NANOS_PER_MILLI : sleepNanos(millis)) + drawHopNanos(packet, from);
+        return packet.isSegment() ? millis * NANOS_PER_MILLI : sleepNanos(millis);
     }
 
     /**
