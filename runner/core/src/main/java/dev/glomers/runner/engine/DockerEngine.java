@@ -164,9 +164,14 @@ public final class DockerEngine implements Engine {
 
     /** Why {@code virtual-time}, with this path in the image, can't trace programs; empty if it can. Takes a second. */
     public Optional<String> tracerProblem(String tracer) {
-        Optional<CommandContainer.Ended> ended = CommandContainer.run(image, List.of(tracer, "true"), host());
+        Optional<CommandContainer.Ended> ended =
+                CommandContainer.run(image, List.of(tracer, Tracer.DESCHEDULES, "true"), host());
         if (ended.isEmpty()) {
             return Optional.of("the image has no tracer; build it again with glomers image build");
+        }
+        if (ended.get().exitCode() == Tracer.EXIT_BAD_USAGE) {
+            return Optional.of(
+                    "the image's tracer is older than this Glomers; build it again with glomers image build");
         }
         String refused =
                 "containers may not trace programs here, which Docker allows since version 19.03 on Linux 4.8 or newer";

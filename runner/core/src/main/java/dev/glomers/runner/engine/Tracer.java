@@ -11,6 +11,11 @@ import java.util.stream.IntStream;
  * undisturbed by others.
  */
 public final class Tracer {
+    /** With this option, the threads of nodes can lose the processor when they print. Images up to 1.6 lack it. */
+    static final String DESCHEDULES = "-y";
+
+    /** The tracer exits with this code if it does not know an option. */
+    static final int EXIT_BAD_USAGE = 2;
 
     private final String program;
     private final BlockingQueue<Integer> freeCores;
@@ -32,7 +37,14 @@ public final class Tracer {
         int core = freeCores.take();
         try {
             return test.run(List.of(
-                    program, "-y", "-s", Long.toString(seed), "-p", Integer.toString(core), "-r", TracerReport.FILE));
+                    program,
+                    DESCHEDULES,
+                    "-s",
+                    Long.toString(seed),
+                    "-p",
+                    Integer.toString(core),
+                    "-r",
+                    TracerReport.FILE));
         } finally {
             freeCores.add(core);
         }
