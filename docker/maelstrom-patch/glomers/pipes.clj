@@ -13,10 +13,10 @@
            (java.util.concurrent.locks LockSupport)))
 
 ; How often a node reads the beginning of a message before the rest is written.
-(def ^:private early-share 0.15)
+(def ^:private early-share 0.2)
 
 ; How often it reads a message so late that the next one is there too, if that follows closely.
-(def ^:private late-share 0.6)
+(def ^:private late-share 0.5)
 
 ; A process needs about this long to wake up and read.
 (def ^:private wake-up-nanos 100000)

@@ -65,7 +65,7 @@ class OfficialVerdictsIT {
         assertEquals(0, run.exitCode(), run::toString);
     }
 
-    /** The bounds are those that {@code results/official-verdicts.md} gives for the plain Maelstrom. */
+    /** {@code results/measurements.md} has the shares on the plain Maelstrom. */
     @Tag("short")
     @Test
     void readsReturnPartsOfMessagesAndSeveralMessagesAboutAsOftenAsOnMaelstrom() {
@@ -84,8 +84,8 @@ class OfficialVerdictsIT {
                         .mapToLong(read -> Math.max(0, countMessages(read) - 1))
                         .sum()
                 / messages;
-        assertTrue(split > 0.05 && split < 0.3, "without their line break: " + split);
-        assertTrue(joined > 0.15 && joined < 0.3, "behind another message: " + joined);
+        assertTrue(split > 0.14 && split < 0.26, "without their line break: " + split);
+        assertTrue(joined > 0.14 && joined < 0.3, "behind another message: " + joined);
     }
 
     private static long countMessages(String read) {

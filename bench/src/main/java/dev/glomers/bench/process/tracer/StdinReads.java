@@ -9,16 +9,16 @@ import java.util.SplittableRandom;
  * Decides what each read of a node's stdin returns. Maelstrom writes a message in blocks, then its line break, and then at
  * once the next message that is due. Whether the node reads between two of these writes is up to the kernel's scheduler,
  * and here to the seed. The patch's {@code pipes.clj} does the same for Maelstrom in virtual time, and
- * {@code results/official-verdicts.md} has the measurements to which the shares are fitted.
+ * {@code results/measurements.md} has the measurements to which the shares are fitted.
  *
  * <p>Each choice follows from the seed and the message's id, so it is the same whether or not the node runs ahead.
  */
 record StdinReads(long seed) {
     /** How often a node reads the beginning of a message before Maelstrom has written the rest. */
-    private static final double EARLY_SHARE = 0.15;
+    private static final double EARLY_SHARE = 0.2;
 
     /** How often it reads a message so late that the next one is there too, if that follows closely. */
-    private static final double LATE_SHARE = 0.6;
+    private static final double LATE_SHARE = 0.5;
 
     boolean isLate(Packet message) {
         return new SplittableRandom(seed + message.id()).nextDouble() < LATE_SHARE;
