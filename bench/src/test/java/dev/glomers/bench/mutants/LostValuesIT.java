@@ -45,7 +45,7 @@ class LostValuesIT {
             case "sends once only" -> " (lost: the network dropped messages); no other node received it; missing";
             case "acknowledges what it does not keep" ->
                 "; no message to another node contains it as a number or a string; missing in all reads";
-            case "a node that does not listen" -> "; n2 received it at 1.00 s; missing in n2's reads";
+            case "a node that does not listen" -> "; n2 received it at 0.98 s; missing in n2's reads";
             default -> "";
         };
         assertTrue(stories.get(0).contains(expected), stories.get(0));

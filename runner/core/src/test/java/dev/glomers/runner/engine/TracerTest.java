@@ -21,9 +21,10 @@ final class TracerTest {
         HarnessOutcome ended = new HarnessOutcome.Failed("none");
 
         tracer.run(7, outer -> {
-            assertEquals(List.of("/virtual-time", "-s", "7", "-p", "0", "-r", "store/virtual-time.json"), outer);
+            assertEquals(List.of("/virtual-time", "-y", "-s", "7", "-p", "0", "-r", "store/virtual-time.json"), outer);
             return tracer.run(8, inner -> {
-                assertEquals(List.of("/virtual-time", "-s", "8", "-p", "1", "-r", "store/virtual-time.json"), inner);
+                assertEquals(
+                        List.of("/virtual-time", "-y", "-s", "8", "-p", "1", "-r", "store/virtual-time.json"), inner);
                 return ended;
             });
         });
