@@ -131,6 +131,7 @@ struct thread {
     bool is_go;                  // Its program is written in Go.
     bool is_name_checked;        // The shim has looked at its name,
     bool is_jit_compiler;        // and has found that it compiles code for the other threads of a JVM.
+    bool yields_to_waiter;       // It was descheduled, and lets the next thread that it wakes go first.
     uint64_t interrupted_turn;   // The tracer last sent it PTRACE_INTERRUPT in this turn.
     uint64_t sleeping_arg;       // This is the first argument of the syscall in which it slept then.
     bool is_spinning;            // It was interrupted because it computed while no time passed.

@@ -49,8 +49,11 @@ bool shim_futex(struct thread *t, struct syscall *call) {
         emulate_futex(t, a, a[0] | t->address_space, a[4] | t->address_space, value, has_timeout ? &timeout : NULL);
     // A thread that computes without blocking would otherwise stay in the interpreter, which is far slower.
     bool lets_compiler_run = !is_wait && result > 0 && !t->is_jit_compiler && has_woken_compiler(order);
-    if (lets_compiler_run) make_ready(t, RESUME_RETURN, result);
-    if (result == FUTEX_BLOCKED || lets_compiler_run) {
+    // Threads queue up for the locks of a descheduled thread, which would otherwise take such a lock again before them.
+    bool lets_waiter_run = !is_wait && result > 0 && t->yields_to_waiter;
+    if (lets_waiter_run || result == FUTEX_BLOCKED) t->yields_to_waiter = false;
+    if (lets_compiler_run || lets_waiter_run) make_ready(t, RESUME_RETURN, result);
+    if (result == FUTEX_BLOCKED || lets_compiler_run || lets_waiter_run) {
         hand_over(t);
         return finish_syscall(t, call);
     }

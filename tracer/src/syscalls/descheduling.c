@@ -28,6 +28,7 @@ bool deschedule_writer(struct thread *t) {
     if (redirect_to_shim(t)) return true;
     nanos end = draw_end_of_descheduling(syscall_arg(t, 2));
     if (end <= shared->now || !has_sibling(t) || !belongs_to_node(t)) return false;
+    t->yields_to_waiter = true;
     block_thread(t, WAIT_DESCHEDULED, end);
     return true;
 }
