@@ -23,7 +23,7 @@ jobs:
           - name: faults
             command: |
               ./mvnw --batch-mode --no-transfer-progress -DskipTests package
-              .ci/keep-going ./mvnw -Dtest=MaelstromFaultsIT test
+              .ci/keep-going ./mvnw -Dtest=MaelstromFaultsIT,MaelstromVerdictsIT test
               .ci/check-skips /dev/null
           - name: verdicts
             command: measurements/official-verdicts
