@@ -3,8 +3,7 @@
 
   At the end of its stream, and after a line that is not a message, Maelstrom's thread reads no further line, but loops until the
   test ends. That uses a whole core, and virtual time stands still meanwhile."
-  (:require [clojure.tools.logging :as log]
-            [glomers.patching :refer [wrap!]])
+  (:require [glomers.patching :refer [wrap!]])
   (:import (clojure.lang IDeref)))
 
 (defn- while-reading
@@ -33,5 +32,6 @@
                (parse node line)
                (catch Exception failure
                  (when previous
-                   (log/log "glomers.readers" :info nil previous))
+                   ; The macro is expanded only now, so that this file also loads without Maelstrom's libraries.
+                   (eval (list 'clojure.tools.logging/log "glomers.readers" :info nil previous)))
                  (throw failure)))))))
