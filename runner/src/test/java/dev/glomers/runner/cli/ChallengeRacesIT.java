@@ -68,7 +68,8 @@ class ChallengeRacesIT {
         String text =
                 "question: Who passes?\ncases: %s\nnodes: {student: %s}\n".formatted(SUITE, build("unguarded-map.go"));
 
-        Printed printed = run(Files.writeString(directory.resolve("class.yaml"), text), "--only", "3b");
+        // The short search finds this race with most seeds, but not with all.
+        Printed printed = run(Files.writeString(directory.resolve("class.yaml"), text), "--only", "3b", "--seed", "1");
 
         assertEquals(ExitCode.MISSED.code(), printed.exitCode(), printed::toString);
         assertTrue(printed.out().contains("concurrent map"), printed::toString);

@@ -99,7 +99,7 @@ final class DebugCommandIT {
 
         Walkthrough.Result result = shell.run("""
                 go build -gcflags='-N -l' -o ids ids.go
-                printf 'test -w unique-ids --bin ./ids --node-count 1\\n1002 client 0 generate nil\\n1100 client 0 generate nil\\n' >twice.txt
+                printf 'test -w unique-ids --bin ./ids --node-count 1\\n982 client 0 generate nil\\n1100 client 0 generate nil\\n' >twice.txt
                 printf 'break ids.go:36\\ncondition 1 state.Next > 0\\ncontinue\\nprint state\\nexit\\n' >commands
                 echo n | glomers debug twice.txt --at 0s \\
                   -c 'dlv n0 --check-go-version=false --allow-non-terminal-interactive=true --init commands'
