@@ -94,6 +94,7 @@ final class KeyExamplesIT {
             Map.entry("example-node", new Site("node: {program: broadcast}", "/node")),
             Map.entry("submissions", new Site("nodes: {from: students/*/}", "/nodes")),
             Map.entry("expectation", new Site("expectations: {verdict: invalid}", "/expectations")),
+            Map.entry("report", new Site("report: {}", "/report")),
             Map.entry("record", new Site("records: [{metric: ops, value: 1, by: me}]", "/records/0")),
             Map.entry("tune", new Site("tune: {args.batch: [1, 2]}", "/tune")),
             Map.entry("range", new Site("tune: {args.delay: {from: 1 ms, to: 1 min}}", "/tune/args.delay")),

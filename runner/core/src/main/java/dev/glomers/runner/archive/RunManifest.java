@@ -108,6 +108,22 @@ public record RunManifest(
                 && SETTING_IN_ID.matcher(cellId).find();
     }
 
+    /** What the experiment asks the report of this case to compare. The name is empty if there are no cases. */
+    public ReportChoice reportOf(String caseName) {
+        return plan.stream()
+                .filter(cell -> cell.name().equals(caseName))
+                .findFirst()
+                .map(PlannedCell::report)
+                .orElse(ReportChoice.NONE);
+    }
+
+    /** Whether the run records a command line that can add repeats to it. */
+    public boolean canGrow() {
+        return argv.indexOf("run") == 0
+                && shard == null
+                && RunInputs.in(provenance).isPresent();
+    }
+
     RunManifest withRunId(String freeRunId) {
         return copy(this, set(RunManifest::runId).to(freeRunId));
     }
@@ -199,13 +215,29 @@ public record RunManifest(
         }
     }
 
-    /** A planned cell, by which an interrupted run knows what is missing, with results that others published. */
+    /**
+     * A planned cell, by which an interrupted run knows what is missing.
+     *
+     * @param records the results that others have published
+     * @param report null if the cell's case has no key {@code report}
+     */
     public record PlannedCell(
-            String id, String name, SortedMap<String, String> parameters, List<PublishedRecord> records) {
+            String id,
+            String name,
+            SortedMap<String, String> parameters,
+            List<PublishedRecord> records,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            ReportChoice report) {
         public PlannedCell {
             DirectoryName.check("test id", id);
             parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
             records = List.copyOf(records);
+        }
+
+        public PlannedCell(
+                String id, String name, SortedMap<String, String> parameters, List<PublishedRecord> records) {
+            this(id, name, parameters, records, null);
         }
 
         public String readableId() {
@@ -263,6 +295,7 @@ public record RunManifest(
         for (JsonNode cell : json.path("plan")) {
             if (cell instanceof ObjectNode planned) {
                 planned.putIfAbsent("records", json.arrayNode());
+                planned.putIfAbsent("report", json.nullNode());
             }
         }
     }

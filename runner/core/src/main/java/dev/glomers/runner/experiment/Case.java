@@ -26,7 +26,8 @@ record Case(
         Optional<Duration> timeout,
         List<ExpectationReader.Group> expectations,
         List<PublishedRecord> records,
-        TuneReader tune) {
+        TuneReader tune,
+        ReportKey report) {
     /**
      * The node of a case, before the matrix sets further arguments. The {@code spec} has none of the arguments by name.
      */

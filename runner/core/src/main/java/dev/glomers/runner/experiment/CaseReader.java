@@ -3,7 +3,6 @@ package dev.glomers.runner.experiment;
 import dev.glomers.bench.input.workload.CaseWorkload;
 import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.bench.support.Nearest;
 import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.checkers.text.WordTable;
 import dev.glomers.runner.archive.Metric;
@@ -20,7 +19,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /**
  * Reads the cases of one experiment. If none has a node, it is {@code nodeless} from that position: one mistake, not one
@@ -74,7 +72,8 @@ record CaseReader(
                         .flatMap(item -> item.asMap("a map of metric, value and by").stream())
                         .flatMap(entries -> record(entries).stream())
                         .toList(),
-                TuneReader.read(all, matrixReader));
+                TuneReader.read(all, matrixReader),
+                ReportKey.read(shared, own));
     }
 
     private Optional<Case.Node> node(Yaml.Mapping all, String caseName, boolean isOwn) {
@@ -225,7 +224,7 @@ record CaseReader(
      */
     private static Optional<PublishedRecord> record(Yaml.Mapping entries) {
         entries.allowOnly(ExperimentKeys.RECORD.names());
-        Optional<Metric> metric = required(entries, "metric").flatMap(CaseReader::metric);
+        Optional<Metric> metric = required(entries, "metric").flatMap(MetricNames::read);
         Optional<Yaml> value = required(entries, "value");
         Optional<Double> measurement = metric.flatMap(of -> value.flatMap(it -> it.asParsed(
                 "a number " + (of.unit() == Metric.Unit.MILLIS ? "with its unit such as 764 ms" : "such as 1.92"),
@@ -249,15 +248,5 @@ record CaseReader(
     private static Optional<Yaml> required(Yaml.Mapping entries, String key) {
         return entries.required(
                 key, "the key " + key, "add it, as in {metric: msgs-per-op, value: 1.92, by: teivah/gossip-glomers}");
-    }
-
-    private static Optional<Metric> metric(Yaml value) {
-        Optional<String> name = value.asText("a metric's name");
-        Optional<Metric> metric = name.flatMap(Metric::of);
-        if (name.isPresent() && metric.isEmpty()) {
-            List<String> labels = Stream.of(Metric.values()).map(Metric::label).toList();
-            value.refuse("one of " + String.join(", ", labels), Nearest.hint(name.get(), labels));
-        }
-        return metric;
     }
 }

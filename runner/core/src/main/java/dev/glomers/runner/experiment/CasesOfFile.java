@@ -21,7 +21,9 @@ import java.util.Set;
  */
 record CasesOfFile(Yaml.Mapping entries, String comment, Optional<Path> file) {
     private static final String CASES = "cases";
-    private static final String NODE = "node";
+    /** The experiment that borrows the cases has its own nodes and its own question. */
+    private static final List<String> NOT_BORROWED = List.of("node", ReportKey.KEY);
+
     private static final String EXPECTED = "a list of cases, or an experiment that has some";
 
     /** @param reader reads the other. It must not follow a name in there, or two files could name each other */
@@ -66,14 +68,15 @@ record CasesOfFile(Yaml.Mapping entries, String comment, Optional<Path> file) {
     }
 
     private static boolean comesWithCases(String key) {
-        return key.equals(ExperimentDocument.RACE_TESTS) || ExperimentKeys.isOfCases(key) && !key.equals(NODE);
+        return key.equals(ExperimentDocument.RACE_TESTS)
+                || ExperimentKeys.isOfCases(key) && !NOT_BORROWED.contains(key);
     }
 
     private static List<Yaml> withoutNodes(List<Yaml> cases) {
         List<Yaml> kept = new ArrayList<>();
         Set<Map<String, Yaml.Entry>> seen = new LinkedHashSet<>();
         for (Yaml each : cases) {
-            Yaml.Mapping own = ((Yaml.Mapping) each).without(NODE);
+            Yaml.Mapping own = ((Yaml.Mapping) each).only(key -> !NOT_BORROWED.contains(key));
             Map<String, Yaml.Entry> test =
                     new LinkedHashMap<>(own.without("records").entries());
             // The name of a case is a text.

@@ -15,6 +15,7 @@ import dev.glomers.bench.support.yaml.Location;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.DirectoryName;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.ReportChoice;
 import dev.glomers.runner.archive.RunManifest.PlannedCell;
 import dev.glomers.runner.archive.RunManifest.PublishedRecord;
 import dev.glomers.runner.support.LookalikeNames;
@@ -56,6 +57,7 @@ public record Cell(
         List<PublishedRecord> records,
         SortedMap<String, Location> origins,
         List<Tunable> tunables,
+        ReportChoice report,
         UnjudgedLimits unjudged,
         Optional<SharedSeed> sharedSeed) {
     /** The time limit of a {@link #quick} test. */
@@ -116,7 +118,7 @@ public record Cell(
     }
 
     public PlannedCell planned() {
-        return new PlannedCell(id, name, parameters, records);
+        return new PlannedCell(id, name, parameters, records, report.equals(ReportChoice.NONE) ? null : report);
     }
 
     /** Probable mistakes in its node's arguments, and the limits that are not judged, a sentence each. */
@@ -227,6 +229,7 @@ public record Cell(
                 set(Cell::seed).to(Optional.of(fixedSeed)),
                 set(Cell::timeout).to(timeout.or(() -> Optional.of(WHILE_TUNING))),
                 set(Cell::tunables).to(List.of()),
+                set(Cell::report).to(ReportChoice.NONE),
                 set(Cell::unjudged).to(UnjudgedLimits.NONE),
                 set(Cell::sharedSeed).to(Optional.empty()));
     }

@@ -87,6 +87,7 @@ final class CellMaker {
         rejectDuplicates();
         nodes.ifPresent(all -> ofNodes(all, cases.stream().map(Case::name).toList()));
         cases.stream().flatMap(its -> its.expectations().stream()).forEach(this::check);
+        ReportKey.checkAxes(cases, cells);
         return cells;
     }
 
@@ -275,6 +276,7 @@ final class CellMaker {
                 its.records(),
                 origins,
                 tunables(its, node.get(), parameters),
+                its.report().choice(),
                 UnjudgedLimits.NONE,
                 Optional.empty()));
     }

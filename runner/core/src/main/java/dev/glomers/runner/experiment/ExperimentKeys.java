@@ -16,6 +16,7 @@ public final class ExperimentKeys {
     static final KeyTable EXAMPLE_NODE = table("example-node");
     static final KeyTable SUBMISSIONS = table("submissions");
     static final KeyTable EXPECTATION = table("expectation");
+    static final KeyTable REPORT = table("report");
     static final KeyTable RECORD = table("record");
     static final KeyTable TUNE = table("tune");
     static final KeyTable RANGE = table("range");

@@ -14,6 +14,7 @@ import dev.glomers.bench.scenario.ScenarioException;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.DirectoryName;
 import dev.glomers.runner.archive.IfReadable;
+import dev.glomers.runner.archive.ReportChoice;
 import dev.glomers.runner.experiment.project.Projects;
 import dev.glomers.runner.support.UserError;
 import dev.glomers.runner.support.WriteCoverage;
@@ -146,6 +147,7 @@ public final class RegressionExperiment {
                 List.of(),
                 new TreeMap<>(),
                 List.of(),
+                ReportChoice.NONE,
                 UnjudgedLimits.NONE,
                 Optional.empty());
     }

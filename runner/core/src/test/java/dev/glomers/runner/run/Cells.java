@@ -1,5 +1,6 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.runner.archive.ReportChoice;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Expectation;
 import dev.glomers.runner.experiment.NodeSpec;
@@ -35,6 +36,7 @@ public final class Cells {
                 List.of(),
                 new TreeMap<>(),
                 List.of(),
+                ReportChoice.NONE,
                 UnjudgedLimits.NONE,
                 Optional.empty());
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.ReportChoice;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.SampleRuns;
 import dev.glomers.runner.experiment.Cell;
@@ -38,6 +39,7 @@ final class LastResultsTest {
                         List.of(),
                         new TreeMap<>(),
                         List.of(),
+                        ReportChoice.NONE,
                         UnjudgedLimits.NONE,
                         Optional.empty()))
                 .toList();
@@ -80,6 +82,7 @@ final class LastResultsTest {
                             cell.records(),
                             cell.origins(),
                             List.of(),
+                            ReportChoice.NONE,
                             UnjudgedLimits.NONE,
                             Optional.empty());
                 })

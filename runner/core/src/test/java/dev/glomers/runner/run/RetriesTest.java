@@ -9,6 +9,7 @@ import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.ReportChoice;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunWriter;
 import dev.glomers.runner.archive.SampleCells;
@@ -53,6 +54,7 @@ final class RetriesTest {
             List.of(),
             new TreeMap<>(),
             List.of(),
+            ReportChoice.NONE,
             UnjudgedLimits.NONE,
             Optional.empty());
 

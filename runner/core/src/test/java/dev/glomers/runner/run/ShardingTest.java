@@ -3,6 +3,7 @@ package dev.glomers.runner.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.runner.archive.ReportChoice;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.experiment.UnjudgedLimits;
@@ -36,6 +37,7 @@ final class ShardingTest {
                 List.of(),
                 Collections.emptySortedMap(),
                 List.of(),
+                ReportChoice.NONE,
                 UnjudgedLimits.NONE,
                 Optional.empty());
     }

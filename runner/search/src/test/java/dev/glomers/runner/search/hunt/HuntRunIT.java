@@ -20,6 +20,7 @@ import dev.glomers.runner.archive.HuntManifest;
 import dev.glomers.runner.archive.HuntManifest.HuntStop;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.HuntRecord.TestRecord;
+import dev.glomers.runner.archive.ReportChoice;
 import dev.glomers.runner.engine.EmbeddedEngine;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.engine.HarnessOutcome;
@@ -120,6 +121,7 @@ final class HuntRunIT {
                 List.of(),
                 Collections.emptySortedMap(),
                 List.of(),
+                ReportChoice.NONE,
                 UnjudgedLimits.NONE,
                 Optional.empty());
     }
@@ -469,6 +471,7 @@ final class HuntRunIT {
                 List.of(),
                 Collections.emptySortedMap(),
                 List.of(),
+                ReportChoice.NONE,
                 UnjudgedLimits.NONE,
                 Optional.empty());
         HuntRun.Limits limits = new HuntRun.Limits(1, 6, LONG, 100, OptionalInt.empty());
