@@ -33,6 +33,7 @@ COPY .mvn .mvn
 COPY checkers/pom.xml checkers/
 COPY node/pom.xml node/
 COPY bench/pom.xml bench/
+COPY runner/programs/pom.xml runner/programs/
 COPY runner/core/pom.xml runner/core/
 COPY runner/init/pom.xml runner/init/
 COPY runner/search/pom.xml runner/search/
@@ -41,6 +42,7 @@ RUN [ "$JARS" = given ] || ./compile
 COPY checkers/src/main checkers/src/main
 COPY node/src/main node/src/main
 COPY bench/src/main bench/src/main
+COPY runner/programs/src/main runner/programs/src/main
 COPY runner/core/src/main runner/core/src/main
 COPY runner/init/src/main runner/init/src/main
 COPY runner/search/src/main runner/search/src/main

@@ -35,6 +35,7 @@
     <module>checkers</module>
     <module>node</module>
     <module>bench</module>
+    <module>runner/programs</module>
     <module>runner/core</module>
     <module>runner/init</module>
     <module>runner/search</module>
@@ -186,6 +187,18 @@
       <dependency>
         <groupId>dev.glomers</groupId>
         <artifactId>bench</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>dev.glomers</groupId>
+        <artifactId>runner-programs</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.glomers</groupId>
+        <artifactId>runner-programs</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
         <scope>test</scope>

@@ -235,6 +235,11 @@
         </dependency>
         <dependency>
           <groupId>dev.glomers</groupId>
+          <artifactId>runner-programs</artifactId>
+          <type>test-jar</type>
+        </dependency>
+        <dependency>
+          <groupId>dev.glomers</groupId>
           <artifactId>runner-core</artifactId>
           <type>test-jar</type>
         </dependency>

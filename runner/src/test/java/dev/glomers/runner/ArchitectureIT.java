@@ -209,18 +209,19 @@ final class ArchitectureIT {
 
     @Test
     void aPackageUsesOnlyThoseBeforeIt() {
+        assertUsesOnly("programs");
         assertUsesOnly("support");
-        assertUsesOnly("archive", "support");
-        assertUsesOnly("experiment", "support", "archive");
+        assertUsesOnly("archive", "programs.fate", "support");
+        assertUsesOnly("experiment", "programs", "support", "archive");
         assertUsesOnly("init", "support", "experiment");
-        assertUsesOnly("engine", "support", "archive");
-        assertUsesOnly("run", "support", "archive", "experiment", "engine");
-        assertUsesOnly("search", "support", "archive", "experiment", "engine", "run");
+        assertUsesOnly("engine", "programs", "support", "archive");
+        assertUsesOnly("run", "programs", "support", "archive", "experiment", "engine");
+        assertUsesOnly("search", "programs", "support", "archive", "experiment", "engine", "run");
     }
 
     @Test
     void reportsAndComparisonsNeedOnlyTheArchive() {
-        assertUsesOnly("report", "support", "archive");
+        assertUsesOnly("report", "programs.fate", "support", "archive");
     }
 
     @Test

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.experiment.discovery.NodeFiles;
-import dev.glomers.runner.support.UnusableNodeException;
+import dev.glomers.runner.programs.files.UnusableNodeException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

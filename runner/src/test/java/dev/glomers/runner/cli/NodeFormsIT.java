@@ -9,7 +9,7 @@ import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.cli.common.ExitCode;
-import dev.glomers.runner.support.jvm.JavaSamples;
+import dev.glomers.runner.programs.jvm.JavaSamples;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

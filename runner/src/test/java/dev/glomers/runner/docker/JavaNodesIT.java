@@ -7,7 +7,7 @@ import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
-import dev.glomers.runner.support.jvm.JavaSamples;
+import dev.glomers.runner.programs.jvm.JavaSamples;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -189,7 +189,9 @@ public record Merge(List<Divided> shards, List<String> passedOver, List<String> 
         RunWriter writer = archive.startRun(manifest);
         Instant end = manifest.start();
         for (Divided shard : shards) {
-            for (CellRecord cell : Archive.read(shard.directory()).cells()) {
+            Run part = Archive.read(shard.directory());
+            ProgramFates.of(part).addTo(writer);
+            for (CellRecord cell : part.cells()) {
                 CellDirectory.copy(Archive.cellFolder(shard.directory(), cell.id()), writer.cellDirectory(cell.id()));
                 writer.writeCell(cell);
                 Instant ended = Objects.requireNonNullElse(

@@ -1,7 +1,7 @@
 package dev.glomers.runner.experiment;
 
 import dev.glomers.runner.experiment.NodeSetup.NodeBuild;
-import dev.glomers.runner.support.jvm.JavaCommand;
+import dev.glomers.runner.programs.jvm.JavaCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;

@@ -15,7 +15,7 @@ import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.DirectoryName;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.archive.ReportChoice;
-import dev.glomers.runner.experiment.project.Projects;
+import dev.glomers.runner.programs.project.Projects;
 import dev.glomers.runner.support.UserError;
 import dev.glomers.runner.support.WriteCoverage;
 import java.io.IOException;

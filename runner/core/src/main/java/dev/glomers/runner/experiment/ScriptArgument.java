@@ -1,8 +1,8 @@
 package dev.glomers.runner.experiment;
 
 import dev.glomers.bench.input.system.CommandReader;
-import dev.glomers.runner.support.InterpreterCommand;
-import dev.glomers.runner.support.jvm.JavaCommand;
+import dev.glomers.runner.programs.files.InterpreterCommand;
+import dev.glomers.runner.programs.jvm.JavaCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.glomers.runner.experiment.discovery.Assignment;
 import dev.glomers.runner.experiment.discovery.Challenge;
 import dev.glomers.runner.experiment.discovery.NodeFiles;
 import dev.glomers.runner.experiment.discovery.Probes;
-import dev.glomers.runner.experiment.project.Projects;
+import dev.glomers.runner.programs.project.Projects;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -10,7 +10,7 @@ import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Git;
 import dev.glomers.runner.experiment.NodeSetup;
 import dev.glomers.runner.experiment.NodeSpec;
-import dev.glomers.runner.experiment.project.Projects;
+import dev.glomers.runner.programs.project.Projects;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;

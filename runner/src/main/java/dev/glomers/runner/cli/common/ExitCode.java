@@ -3,6 +3,7 @@ package dev.glomers.runner.cli.common;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.HuntRecord;
+import dev.glomers.runner.archive.ProgramFates;
 import dev.glomers.runner.archive.Run;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,7 +68,7 @@ public enum ExitCode {
             return ENGINE_FAILED;
         }
         List<Grade> grades = run.cells().stream().map(CellRecord::grade).toList();
-        if (grades.contains(Grade.MISSED)) {
+        if (grades.contains(Grade.MISSED) || ProgramFates.of(run).failure().isPresent()) {
             return MISSED;
         }
         // A student may leave out a challenge, but a run in which nothing was tested has not passed.

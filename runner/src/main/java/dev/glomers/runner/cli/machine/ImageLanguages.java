@@ -6,7 +6,7 @@ import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.NodeSetup;
 import dev.glomers.runner.experiment.NodeSpec;
-import dev.glomers.runner.support.InterpreterCommand;
+import dev.glomers.runner.programs.files.InterpreterCommand;
 import dev.glomers.runner.support.UserError;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.glomers.runner.experiment.discovery;
 
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.checkers.text.Plural;
-import dev.glomers.runner.experiment.project.Project;
-import dev.glomers.runner.experiment.project.Projects;
-import dev.glomers.runner.support.UnusableNodeException;
+import dev.glomers.runner.programs.files.UnusableNodeException;
+import dev.glomers.runner.programs.project.Project;
+import dev.glomers.runner.programs.project.Projects;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.glomers.runner.experiment.discovery;
 
 import dev.glomers.bench.process.program.ProgramFile;
-import dev.glomers.runner.support.jvm.StartScript;
+import dev.glomers.runner.programs.jvm.StartScript;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -2,11 +2,11 @@ package dev.glomers.runner.experiment.discovery;
 
 import dev.glomers.bench.process.program.ProgramFile;
 import dev.glomers.runner.experiment.NodeSpec;
-import dev.glomers.runner.experiment.project.Product;
-import dev.glomers.runner.experiment.project.Project;
-import dev.glomers.runner.experiment.project.Projects;
-import dev.glomers.runner.experiment.project.SourceTree;
-import dev.glomers.runner.support.UnusableNodeException;
+import dev.glomers.runner.programs.files.UnusableNodeException;
+import dev.glomers.runner.programs.project.Product;
+import dev.glomers.runner.programs.project.Project;
+import dev.glomers.runner.programs.project.Projects;
+import dev.glomers.runner.programs.project.SourceTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;

@@ -1,7 +1,7 @@
 package dev.glomers.runner.experiment.discovery;
 
 import dev.glomers.bench.workload.Workloads;
-import dev.glomers.runner.experiment.project.Project;
+import dev.glomers.runner.programs.project.Project;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

@@ -4,7 +4,7 @@ import dev.glomers.bench.process.program.ProgramFile;
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.runner.experiment.NodeSetup;
 import dev.glomers.runner.experiment.NodeSpec;
-import dev.glomers.runner.support.InterpreterCommand;
+import dev.glomers.runner.programs.files.InterpreterCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,0 @@
-/** Reads jars, class files and the command lines of {@code java}, and writes scripts that start a main class. */
-@NullMarked
-package dev.glomers.runner.support.jvm;
-
-import org.jspecify.annotations.NullMarked;

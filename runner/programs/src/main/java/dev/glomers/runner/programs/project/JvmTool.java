@@ -1,0 +1,35 @@
+package dev.glomers.runner.programs.project;
+
+import dev.glomers.runner.programs.files.UnusableNodeException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** A tool that makes classes. */
+interface JvmTool extends BuildTool {
+    /** The modules that were built, and whether these are all of the project's. */
+    record Compiled(List<JvmModule> modules, boolean isComplete) {}
+
+    /** The usual name of a module's output directory, by which a path is known to belong to a project. */
+    String output();
+
+    /** The usual directory of a module's jars. */
+    Path jars(Path module);
+
+    /** Builds the project, unless the user's own command has, and returns what the tool says about it. */
+    Compiled compile(Project project, Project.Shell shell) throws IOException, InterruptedException;
+
+    @Override
+    default List<Product> build(Project project, Project.Shell shell)
+            throws IOException, InterruptedException, UnusableNodeException {
+        BuildStamp stamp = new BuildStamp(this, project);
+        if (stamp.isCurrent()) {
+            return new JvmProducts(this, project, stamp.modules()).write();
+        }
+        Compiled compiled = compile(project, shell);
+        if (compiled.isComplete()) {
+            stamp.save(compiled.modules());
+        }
+        return new JvmProducts(this, project, compiled.modules()).write();
+    }
+}

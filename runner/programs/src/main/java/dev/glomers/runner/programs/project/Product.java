@@ -1,0 +1,9 @@
+package dev.glomers.runner.programs.project;
+
+/**
+ * A program that a build has made.
+ *
+ * @param name the name of its executable, which keeps the words that tell its challenge
+ * @param isSecondary whether its project declares another program as the main one
+ */
+public record Product(String name, boolean isSecondary) {}
