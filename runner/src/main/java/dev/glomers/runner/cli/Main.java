@@ -13,6 +13,7 @@ import dev.glomers.runner.cli.common.GlomersCommand;
 import dev.glomers.runner.cli.common.ProcessArguments;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.selection.ExperimentArgument;
+import dev.glomers.runner.cli.single.MaelstromLine;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -60,9 +61,12 @@ public final class Main extends GlomersCommand {
 
     static int run(List<String> arguments, PrintWriter out, PrintWriter err) {
         FileNames.warnIfMisread(arguments, System.err);
-        List<String> line = Overview.current(arguments);
+        List<String> line = Overview.current(MaelstromLine.withoutLauncher(arguments));
         CommandLine commandLine = commandLine(out, err, Overview.askedFor(line));
-        return RunScope.call(() -> commandLine.execute(line.toArray(String[]::new)));
+        List<String> ours = MaelstromLine.translate(
+                line, commandLine, warning -> err.print(HelpText.wrap("warning: ", Terminal.printable(warning))));
+        err.flush();
+        return RunScope.call(() -> commandLine.execute(ours.toArray(String[]::new)));
     }
 
     /** Returns the command line with all commands, for shell completion and for the manual. */

@@ -13,6 +13,8 @@ import java.util.TreeMap;
 /**
  * A case, from which {@link CellMaker} makes cells, unless the matrix has its workload or node. A run has a seed, a
  * repeat or neither.
+ *
+ * @param officialLimits those of the challenge, including any that the experiment has replaced
  */
 record Case(
         Yaml.Position position,
@@ -27,7 +29,9 @@ record Case(
         List<ExpectationReader.Group> expectations,
         List<PublishedRecord> records,
         TuneReader tune,
-        ReportKey report) {
+        ReportKey report,
+        Optional<ChallengeCase> challenge,
+        List<ExpectationReader.Group> officialLimits) {
     /**
      * The node of a case, before the matrix sets further arguments. The {@code spec} has none of the arguments by name.
      */

@@ -8,6 +8,7 @@ import dev.glomers.checkers.text.WordTable;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.RunManifest.PublishedRecord;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +47,10 @@ record CaseReader(
     record WorkloadFiles(Path shared, Path ofCases) {}
 
     /** @param shared the experiment's entries for all cases */
-    Case read(String name, Yaml.Mapping shared, Yaml.Mapping own) {
+    Case read(CaseEntry entry, Yaml.Mapping shared) {
+        String name = entry.name();
+        Yaml.Mapping own = entry.own().only(ExperimentKeys::isOfCases);
+        Optional<ChallengeCase> challenge = entry.challenge();
         Yaml.Mapping all = own.over(shared);
         Matrix matrix = matrixReader.read(shared, own);
         SortedMap<String, Yaml.Scalar> options = options(shared);
@@ -54,26 +58,34 @@ record CaseReader(
             options.remove(TestOption.NEMESIS_TARGETS.label());
         }
         options.putAll(options(own));
+        challenge.ifPresent(official -> options(official.entries()).forEach(options::putIfAbsent));
+        List<ExpectationReader.Group> officialLimits = challenge
+                .map(official -> expectationReader.read(official.entries()))
+                .orElse(List.of());
         Optional<CaseScenario> scenario =
                 all.get("scenario").flatMap(value -> CaseScenario.read(submissionReader.folder(), value));
         scenario.ifPresent(played -> played.refuse(matrix));
         return new Case(
                 own.position(),
                 name,
-                all.get("workload").map(value -> workload(value, own.has("workload") ? name : "")),
+                challenge
+                        .map(ChallengeCase::workload)
+                        .or(() -> all.get("workload").map(value -> workload(value, own.has("workload") ? name : ""))),
                 node(all, name, own.has("node")),
                 scenario,
                 options,
                 matrix,
                 runs(all),
                 all.get("timeout").flatMap(Yaml::asDuration),
-                expectations(shared, own),
+                withOfficialLimits(name, expectations(shared, own), officialLimits),
                 ExperimentKeys.items(all, "records").stream()
                         .flatMap(item -> item.asMap("a map of metric, value and by").stream())
                         .flatMap(entries -> record(entries).stream())
                         .toList(),
                 TuneReader.read(all, matrixReader),
-                ReportKey.read(shared, own));
+                ReportKey.read(shared, own),
+                challenge,
+                officialLimits);
     }
 
     private Optional<Case.Node> node(Yaml.Mapping all, String caseName, boolean isOwn) {
@@ -215,6 +227,16 @@ record CaseReader(
         List<ExpectationReader.Group> all = expectationReader.read(shared);
         all.removeIf(general -> limited.contains(general.metric()));
         all.addAll(special);
+        return all;
+    }
+
+    /** The user's limit on a metric replaces the challenge's even if it has a {@code when}, which can thus narrow it. */
+    private static List<ExpectationReader.Group> withOfficialLimits(
+            String caseName, List<ExpectationReader.Group> given, List<ExpectationReader.Group> official) {
+        List<ExpectationReader.Group> all = new ArrayList<>(official);
+        all.removeIf(limit -> given.stream()
+                .anyMatch(each -> each.isForCase(caseName) && each.metric().equals(limit.metric())));
+        all.addAll(given);
         return all;
     }
 

@@ -59,7 +59,7 @@ record CasesOfFile(Yaml.Mapping entries, String comment, Optional<Path> file) {
             name.refuse(name.describe() + ", which has no list of cases", EXPECTED, "");
             return none;
         }
-        Yaml list = new Yaml.Sequence(name.position(), withoutNodes(cases.items()));
+        Yaml list = new Yaml.Sequence(name.position(), List.copyOf(withoutNodes(cases.items())));
         return new CasesOfFile(
                 new Yaml.Mapping(entries.position(), Map.of(CASES, new Yaml.Entry(name.position(), list)))
                         .over(entries.over(theirs.only(CasesOfFile::comesWithCases))),
@@ -72,17 +72,20 @@ record CasesOfFile(Yaml.Mapping entries, String comment, Optional<Path> file) {
                 || ExperimentKeys.isOfCases(key) && !NOT_BORROWED.contains(key);
     }
 
-    private static List<Yaml> withoutNodes(List<Yaml> cases) {
-        List<Yaml> kept = new ArrayList<>();
+    /** Cases of one challenge that differ only in their nodes become one. */
+    static List<Yaml.Mapping> withoutNodes(List<Yaml> cases) {
+        List<Yaml.Mapping> kept = new ArrayList<>();
         Set<Map<String, Yaml.Entry>> seen = new LinkedHashSet<>();
         for (Yaml each : cases) {
             Yaml.Mapping own = ((Yaml.Mapping) each).only(key -> !NOT_BORROWED.contains(key));
             Map<String, Yaml.Entry> test =
                     new LinkedHashMap<>(own.without("records").entries());
-            // The name of a case is a text.
-            Yaml.Scalar name = (Yaml.Scalar) own.get("name").orElseThrow();
-            String challenge = Cell.challengeOf(name.text());
-            test.put("name", new Yaml.Entry(own.key("name"), new Yaml.Scalar(name.position(), challenge, name.kind())));
+            if (own.get("name").orElse(null) instanceof Yaml.Scalar name) {
+                String challenge = Cell.challengeOf(name.text());
+                test.put(
+                        "name",
+                        new Yaml.Entry(own.key("name"), new Yaml.Scalar(name.position(), challenge, name.kind())));
+            }
             if (seen.add(test)) {
                 kept.add(own);
             }

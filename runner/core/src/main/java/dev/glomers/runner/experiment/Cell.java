@@ -40,6 +40,7 @@ import java.util.stream.Stream;
  * {@code workload}, {@code program}. The hard limit is on wall time, and the origins are locations in the file.
  *
  * @param experiment the absolute path of the file that describes the cell
+ * @param notes sentences that say how the cell differs from the test that its name promises
  * @param unjudged the limits that {@link #underConditions} has taken out of the expectations
  * @param sharedSeed present if the cell shares its seed with the other settings of a matrix
  */
@@ -58,6 +59,7 @@ public record Cell(
         SortedMap<String, Location> origins,
         List<Tunable> tunables,
         ReportChoice report,
+        List<String> notes,
         UnjudgedLimits unjudged,
         Optional<SharedSeed> sharedSeed) {
     /** The time limit of a {@link #quick} test. */
@@ -113,6 +115,11 @@ public record Cell(
         return new Origin(experiment.normalize(), id, false, List.of(), build, ServiceSettings.NONE);
     }
 
+    /** Whether the cell has this parameter from a matrix, so that its id names it. */
+    public boolean varies(String parameter) {
+        return ("," + planned().readableId()).contains("," + parameter + "=");
+    }
+
     public boolean hasScenario() {
         return options.containsKey(CaseScenario.KEY);
     }
@@ -121,11 +128,20 @@ public record Cell(
         return new PlannedCell(id, name, parameters, records, report.equals(ReportChoice.NONE) ? null : report);
     }
 
-    /** Probable mistakes in its node's arguments, and the limits that are not judged, a sentence each. */
+    /** Probable mistakes in its node's arguments, its notes, and the limits that are not judged, a sentence each. */
     public List<String> warnings() {
         List<String> ofNode =
                 node instanceof NodeSpec.Command command ? NodeArgumentWarnings.of(command.arguments()) : List.of();
-        return Stream.concat(ofNode.stream(), unjudged.warnings().stream()).toList();
+        return Stream.of(ofNode, notes, unjudged.warnings())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    Cell withNote(String note) {
+        return copy(
+                this,
+                set(Cell::notes)
+                        .to(Stream.concat(notes.stream(), Stream.of(note)).toList()));
     }
 
     Cell withSharedSeed(Optional<SharedSeed> shared) {

@@ -29,6 +29,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -180,7 +181,10 @@ final class CellMaker {
         }
         Optional<SharedSeed> sharedSeed =
                 hasSeveralSettings(combinations) ? Optional.of(SharedSeed.of(ofCase)) : Optional.empty();
-        ofCase.forEach(cell -> cells.add(cell.withSharedSeed(sharedSeed)));
+        its.challenge()
+                .map(challenge -> challenge.withNotes(ofCase, its.officialLimits()))
+                .orElse(ofCase)
+                .forEach(cell -> cells.add(cell.withSharedSeed(sharedSeed)));
     }
 
     /** The experiment's {@code nodes} do not count, since they share their seeds in any case. */
@@ -277,6 +281,7 @@ final class CellMaker {
                 origins,
                 tunables(its, node.get(), parameters),
                 its.report().choice(),
+                List.of(),
                 UnjudgedLimits.NONE,
                 Optional.empty()));
     }
@@ -387,7 +392,7 @@ final class CellMaker {
 
     private static void report(Yaml.Scalar value, TestOption.Mistake mistake) {
         String found = mistake.found().equals(value.text()) ? value.describe() : "\"" + mistake.found() + "\"";
-        value.refuse(found, mistake.expected(), mistake.fix());
+        value.refuse(found, mistake.expected(), MatrixReader.fixForRange(value).orElse(mistake.fix()));
     }
 
     /**
@@ -504,8 +509,9 @@ final class CellMaker {
         List<Expectation> all = new ArrayList<>();
         String faults =
                 its.scenario().isPresent() ? "" : cellParameters.getOrDefault(TestOption.NEMESIS.label(), NO_FAULTS);
+        Map<String, String> canonical = CanonicalValues.of(cellParameters, Function.identity());
         for (ExpectationReader.Group expectation : its.expectations()) {
-            if (expectation.appliesTo(its.name(), cellParameters)) {
+            if (expectation.appliesTo(its.name(), canonical)) {
                 matched.computeIfAbsent(expectation.position().at(), first -> new LinkedHashSet<>())
                         .add(faults);
                 if (expectation.metric().equals(Expectation.Verdict.KEY)) {
@@ -521,8 +527,14 @@ final class CellMaker {
 
     private void rejectDuplicates() {
         Set<String> ids = new LinkedHashSet<>();
+        Set<String> configurations = new LinkedHashSet<>();
         for (Cell cell : cells) {
-            if (!ids.add(cell.id())) {
+            Map<String, String> values = CanonicalValues.of(cell.parameters(), Function.identity());
+            // An include may spell out a fixed option, which gives it an id of its own.
+            long named = cell.id().chars().filter(c -> c == '=').count();
+            if (!ids.add(cell.id())
+                    || !configurations.add(
+                            List.of(cell.name(), cell.workload(), values, named).toString())) {
                 Stream<Location> locations = cell.origins().values().stream();
                 Location at = locations.max(Location::compareTo).orElse(Location.START);
                 String found = "the configuration " + cell.id() + " a second time";

@@ -43,11 +43,15 @@ record ExpectationReader(MatrixReader matrixReader, List<String> caseNames) {
         }
 
         boolean appliesTo(String caseName, Map<String, String> parameters) {
-            return (cases.isEmpty() || cases.contains(caseName)) && matches(when, parameters);
+            return isForCase(caseName) && matches(when, parameters);
+        }
+
+        boolean isForCase(String caseName) {
+            return cases.isEmpty() || cases.contains(caseName);
         }
     }
 
-    /** Whether a cell's parameters have the values of a {@code when}. */
+    /** Whether a cell's parameters have the values of a {@code when}. Both are {@link CanonicalValues}. */
     static boolean matches(SortedMap<String, Set<String>> when, Map<String, String> parameters) {
         return when.entrySet().stream()
                 .allMatch(each -> each.getValue().contains(parameters.getOrDefault(each.getKey(), "")));

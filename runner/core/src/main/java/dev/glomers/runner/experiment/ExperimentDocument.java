@@ -32,6 +32,7 @@ final class ExperimentDocument {
 
     private static final long MAX_REPEATED = 1_000_000;
 
+    private final ExperimentFiles files;
     private final boolean needsNodes;
     private final SubmissionReader submissionReader;
     private final CaseReader.WorkloadFiles workloadFiles;
@@ -48,6 +49,7 @@ final class ExperimentDocument {
     ExperimentDocument(ExperimentReader reader, Path file, Yaml.Mapping root) {
         this.root = root;
         FileSecrets.note(root, Optional.of(file));
+        files = reader.files();
         needsNodes = reader.needsNodes();
         this.file = file;
         directory = Objects.requireNonNull(file.toAbsolutePath().getParent(), "a file is in a directory");
@@ -74,11 +76,7 @@ final class ExperimentDocument {
 
     Experiment read(String name, String source, Problems problems) {
         entries.allowOnly(ExperimentKeys.EXPERIMENT.names(), parameters::location);
-        String sentence = "a sentence that says what the experiment asks";
-        String question = entries.required(
-                        "question", sentence, "begin the file with question: What do you want to know?")
-                .flatMap(value -> value.asText(sentence))
-                .orElse("");
+        Optional<String> question = question();
         Optional<Yaml.Mapping> amounts =
                 entries.get("memory").flatMap(value -> value.asMap(ExperimentKeys.expected("memory")));
         amounts.ifPresent(map -> map.allowOnly(ExperimentKeys.MEMORY.names()));
@@ -102,6 +100,10 @@ final class ExperimentDocument {
                 .map(CaseScenario::comment)
                 .distinct()
                 .collect(Collectors.joining());
+        List<ChallengeCase> challenges =
+                cases.stream().flatMap(each -> each.challenge().stream()).toList();
+        boolean isChanged = cells.stream().anyMatch(cell -> !cell.notes().isEmpty());
+        Optional<Boolean> defaultRaceTests = challenges.isEmpty() ? Optional.empty() : Optional.of(system.isEmpty());
         String shown = HiddenValues.hide(source, List.of(root));
         return new Experiment(
                 name,
@@ -111,13 +113,26 @@ final class ExperimentDocument {
                         + others.comment()
                         + scenarios
                         + system.map(SystemKeys::comment).orElse(""),
-                question,
+                question.orElseGet(() -> challenges.isEmpty() ? "" : ChallengeCase.question(challenges, isChanged)),
                 request,
-                entries.get(RACE_TESTS).flatMap(this::raceTests),
+                entries.get(RACE_TESTS).flatMap(this::raceTests).or(() -> defaultRaceTests),
                 entries.get("nodes").filter(NodesReader::findsDirectories).isPresent(),
                 coverage,
                 cells,
                 problems.warnings());
+    }
+
+    /** An experiment that names a challenge needs no question. */
+    private Optional<String> question() {
+        String sentence = "a sentence that says what the experiment asks";
+        boolean namesChallenge = entries.has(ChallengeCase.KEY)
+                || entries.get("cases").orElse(null) instanceof Yaml.Sequence cases
+                        && cases.items().stream()
+                                .anyMatch(item -> item instanceof Yaml.Mapping map && map.has(ChallengeCase.KEY));
+        Optional<Yaml> value = namesChallenge
+                ? entries.get("question")
+                : entries.required("question", sentence, "begin the file with question: What do you want to know?");
+        return value.flatMap(text -> text.asText(sentence));
     }
 
     private Optional<Boolean> raceTests(Yaml value) {
@@ -133,56 +148,46 @@ final class ExperimentDocument {
     }
 
     private List<Case> cases(Yaml.Mapping shared) {
-        Optional<Yaml> list = entries.get("cases");
-        if (list.isEmpty()) {
-            return List.of(
-                    caseReader(List.of(), true).read("", new Yaml.Mapping(entries.position(), Map.of()), shared));
+        Yaml.Mapping empty = new Yaml.Mapping(entries.position(), Map.of());
+        if (!entries.has("cases") && !entries.has(ChallengeCase.KEY)) {
+            return List.of(caseReader(List.of(), true).read(new CaseEntry("", shared, Optional.empty()), empty));
         }
-        List<Yaml.Mapping> cases = new ArrayList<>();
-        List<String> names = new ArrayList<>();
-        for (Yaml item : ExperimentKeys.items(entries, "cases")) {
-            item.asMap("a map with a name").ifPresent(each -> {
-                each.allowOnly(ExperimentKeys.CASE.names(), parameters::location);
-                cases.add(each);
-                names.add(name(each, names));
-            });
-        }
+        List<CaseEntry> cases = CaseEntry.of(entries.has("cases") ? caseItems() : List.of(empty), shared, files);
+        List<String> names = cases.stream().map(CaseEntry::name).toList();
         long repeated = REPEATED.stream()
                 .flatMap(key -> shared.get(key).stream())
                 .mapToLong(value ->
                         value instanceof Yaml.Sequence all ? all.items().size() : 1)
                 .sum();
         if (cases.size() * repeated > MAX_REPEATED) {
-            list.get()
+            entries.get("cases")
+                    .orElse(entries)
                     .refuse(
                             cases.size() + " cases, each with all of " + String.join(", ", REPEATED),
                             "at most " + MAX_REPEATED + " of these in all cases together",
                             "split the experiment into several files");
             return List.of();
         }
-        CaseReader reader =
-                caseReader(names, shared.has("node") || cases.stream().anyMatch(each -> each.has("node")));
+        CaseReader reader = caseReader(
+                names,
+                shared.has("node") || cases.stream().anyMatch(each -> each.own().has("node")));
         List<Case> all = new ArrayList<>();
         long runs = 0;
         // With more, the maker of the cells refuses them all.
         for (int i = 0; i < cases.size() && runs <= Matrix.MAX_COMBINATIONS; i++) {
-            Case next = reader.read(names.get(i), shared, cases.get(i).only(ExperimentKeys::isOfCases));
+            Case next = reader.read(cases.get(i), shared);
             all.add(next);
             runs += next.runs().size();
         }
         return all;
     }
 
-    private static String name(Yaml.Mapping each, List<String> taken) {
-        Optional<Yaml> value = each.required("name", "the key name, such as name: 3d", "");
-        String name =
-                value.flatMap(it -> it.asText(ExperimentReader.NAME_EXPECTED)).orElse("");
-        if (!name.isEmpty() && !ExperimentReader.NAME.matcher(name).matches()) {
-            value.orElseThrow().refuse(ExperimentReader.NAME_EXPECTED, "");
-        } else if (!name.isEmpty() && taken.contains(name)) {
-            value.orElseThrow().refuse("\"" + name + "\" a second time", "a name of its own", "");
-        }
-        return name;
+    private List<Yaml.Mapping> caseItems() {
+        List<Yaml.Mapping> items = ExperimentKeys.items(entries, "cases").stream()
+                .flatMap(item -> item.asMap("a map with a name").stream())
+                .toList();
+        items.forEach(item -> item.allowOnly(ExperimentKeys.CASE.names(), parameters::location));
+        return items;
     }
 
     private CaseReader caseReader(List<String> names, boolean hasNode) {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Combinations of parameters. The last axis varies fastest. */
@@ -14,16 +15,16 @@ record Matrix(List<Axis> axes, List<Exclude> excludes, List<SortedMap<String, Ya
 
     record Axis(String parameter, Yaml.Position position, List<Yaml.Scalar> values) {}
 
-    /** Leaves out each combination that has one of the given values for each of the given parameters. */
+    /** Leaves out each combination that has one of the given {@link CanonicalValues} for each of the given parameters. */
     record Exclude(Yaml.Position position, SortedMap<String, Set<String>> values) {
         int size() {
             return Math.max(1, values.size());
         }
 
-        private boolean covers(Map<String, Yaml.Scalar> combination) {
+        private boolean covers(Map<String, String> combination) {
             for (Map.Entry<String, Set<String>> entry : values.entrySet()) {
-                Yaml.Scalar value = combination.get(entry.getKey());
-                if (value == null || !entry.getValue().contains(value.text())) {
+                String value = combination.get(entry.getKey());
+                if (value == null || !entry.getValue().contains(value)) {
                     return false;
                 }
             }
@@ -54,8 +55,11 @@ record Matrix(List<Axis> axes, List<Exclude> excludes, List<SortedMap<String, Ya
                     }))
                     .toList();
         }
+        List<Map<String, String>> canonical = all.stream()
+                .map(combination -> CanonicalValues.of(combination, Yaml.Scalar::text))
+                .toList();
         for (Exclude exclude : excludes) {
-            if (all.stream().noneMatch(exclude::covers)) {
+            if (canonical.stream().noneMatch(exclude::covers)) {
                 exclude.position()
                         .refuseAsConsequence(
                                 "an exclude that matches no combination",
@@ -63,8 +67,9 @@ record Matrix(List<Axis> axes, List<Exclude> excludes, List<SortedMap<String, Ya
                                 "compare it with the lists in matrix, or remove it");
             }
         }
-        Stream<SortedMap<String, Yaml.Scalar>> kept =
-                all.stream().filter(combination -> excludes.stream().noneMatch(exclude -> exclude.covers(combination)));
+        Stream<SortedMap<String, Yaml.Scalar>> kept = IntStream.range(0, all.size())
+                .filter(i -> excludes.stream().noneMatch(exclude -> exclude.covers(canonical.get(i))))
+                .mapToObj(all::get);
         return Stream.concat(kept, includes.stream()).toList();
     }
 }

@@ -15,13 +15,18 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Reads {@code matrix}, {@code exclude} and {@code include}, and finds the parameters that their names stand for. */
 final class MatrixReader {
     private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
+    private static final Pattern RANGE = Pattern.compile("([0-9]{1,9}) *(?:\\.{2,3}|-|to) *([0-9]{1,9})");
+    /** For a longer range, the advice has only its ends and its middle. */
+    private static final int MAX_LISTED = 10;
 
     private final Parameters parameters;
     private final List<Yaml.Scalar> nodes;
@@ -97,7 +102,7 @@ final class MatrixReader {
                 return;
             }
             String parameter = resolve(name, entry.key()).name();
-            List<Yaml.Scalar> values = distinct(entry.value()).stream()
+            List<Yaml.Scalar> values = distinct(parameter, entry.value()).stream()
                     .map(value -> named(parameter, value))
                     .toList();
             axes.put(parameter, new Matrix.Axis(parameter, entry.key(), values));
@@ -105,18 +110,36 @@ final class MatrixReader {
         return axes;
     }
 
-    private static List<Yaml.Scalar> distinct(Yaml value) {
+    private static List<Yaml.Scalar> distinct(String parameter, Yaml value) {
         List<Yaml.Scalar> values = new ArrayList<>();
-        Set<String> seen = new LinkedHashSet<>();
-        for (Yaml item : value.asList("a list of at least one value, such as [5, 25]")) {
+        Map<String, String> seen = new TreeMap<>();
+        String fix = fixForRange(value).orElse(Yaml.Fixes.toList(value));
+        for (Yaml item : value.asList("a list of at least one value, such as [5, 25]", fix)) {
             item.asValue("single values").ifPresent(scalar -> {
-                if (!seen.add(scalar.text())) {
-                    item.refuse(item.describe() + " a second time", "each value once", "");
+                String earlier = seen.putIfAbsent(CanonicalValues.of(parameter, scalar.text()), scalar.text());
+                if (earlier != null) {
+                    String why = earlier.equals(scalar.text()) ? "" : "it is the same value as " + Yaml.cut(earlier);
+                    item.refuse(item.describe() + " a second time", "each value once", why);
                 }
                 values.add(scalar);
             });
         }
         return values;
+    }
+
+    /** Spells out a range such as {@code 3..5}, which a matrix does not accept. Empty for any other value. */
+    static Optional<String> fixForRange(Yaml value) {
+        Matcher range = RANGE.matcher(value instanceof Yaml.Scalar scalar ? scalar.text() : "");
+        if (!range.matches()) {
+            return Optional.empty();
+        }
+        long first = Long.parseLong(range.group(1));
+        long last = Long.parseLong(range.group(2));
+        LongStream values = Math.abs(last - first) < MAX_LISTED
+                ? LongStream.rangeClosed(Math.min(first, last), Math.max(first, last))
+                : LongStream.of(first, (first + last) / 2, last);
+        return Optional.of(
+                "list the values below matrix, as in " + values.boxed().toList());
     }
 
     private Matrix.Exclude exclude(Yaml item, Set<String> axes) {
@@ -151,10 +174,11 @@ final class MatrixReader {
     /** @param parameter whose values these are; empty if they are names of cases */
     Set<String> oneOrMore(String parameter, Yaml value) {
         List<Yaml.Scalar> values = value instanceof Yaml.Sequence
-                ? distinct(value)
+                ? distinct(parameter, value)
                 : value.asValue("a value, or a list of values").stream().toList();
         return values.stream()
-                .map(each -> named(parameter, each).text())
+                .map(each ->
+                        CanonicalValues.of(parameter, named(parameter, each).text()))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 

@@ -148,6 +148,7 @@ public final class RegressionExperiment {
                 new TreeMap<>(),
                 List.of(),
                 ReportChoice.NONE,
+                List.of(),
                 UnjudgedLimits.NONE,
                 Optional.empty());
     }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -47,7 +48,9 @@ record TuneReader(Map<Tunable, Yaml.Position> tunables, SortedMap<String, Set<St
 
     /** What may be tuned in a cell with these parameters. */
     List<Tunable> of(Map<String, String> parameters) {
-        return ExpectationReader.matches(when, parameters) ? List.copyOf(tunables.keySet()) : List.of();
+        return when.isEmpty() || ExpectationReader.matches(when, CanonicalValues.of(parameters, Function.identity()))
+                ? List.copyOf(tunables.keySet())
+                : List.of();
     }
 
     private static Optional<String> name(String name, Yaml.Position position, MatrixReader matrixReader) {

@@ -1,6 +1,5 @@
 package dev.glomers.runner.experiment;
 
-import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.runner.archive.Metric;
 import java.util.ArrayList;
@@ -17,16 +16,9 @@ import java.util.stream.Collectors;
 public record UnjudgedLimits(List<Expectation> limits, List<String> changes) {
     public static final UnjudgedLimits NONE = new UnjudgedLimits(List.of(), List.of());
 
-    /** These options decide what is checked or logged, or when Glomers gives up, but not what the nodes face. */
-    private static final List<TestOption> NO_CONDITIONS = List.of(
-            TestOption.CONSISTENCY_MODELS,
-            TestOption.STRICT,
-            TestOption.AVAILABILITY,
-            TestOption.STARTUP_TIMEOUT,
-            TestOption.COMPUTE_LIMIT,
-            TestOption.LOG_STDERR,
-            TestOption.LOG_NET_SEND,
-            TestOption.LOG_NET_RECV);
+    /** These options decide what is checked, but not what the nodes face. A topology is only a suggestion to them. */
+    private static final List<TestOption> NO_CONDITIONS =
+            List.of(TestOption.CONSISTENCY_MODELS, TestOption.STRICT, TestOption.AVAILABILITY, TestOption.TOPOLOGY);
 
     /**
      * @param parameters the values of the cell for which the expectations were written
@@ -36,9 +28,12 @@ public record UnjudgedLimits(List<Expectation> limits, List<String> changes) {
             List<Expectation> expectations, Map<String, String> parameters, Map<TestOption, String> values) {
         List<String> changes = new ArrayList<>();
         for (TestOption option : TestOption.values()) {
-            if (values.containsKey(option) && !NO_CONDITIONS.contains(option)) {
-                String before = shown(option, parameters.getOrDefault(option.label(), option.defaultValue()));
-                String after = shown(option, values.get(option));
+            if (values.containsKey(option)
+                    && !NO_CONDITIONS.contains(option)
+                    && !OptionOverrides.OF_MACHINE.contains(option)) {
+                String before =
+                        CanonicalValues.of(option, parameters.getOrDefault(option.label(), option.defaultValue()));
+                String after = CanonicalValues.of(option, values.get(option));
                 if (!before.equals(after)) {
                     changes.add(option.label() + " " + after + " instead of " + before);
                 }
@@ -48,11 +43,6 @@ public record UnjudgedLimits(List<Expectation> limits, List<String> changes) {
                 .filter(UnjudgedLimits::dependsOnConditions)
                 .toList();
         return changes.isEmpty() ? NONE : new UnjudgedLimits(limits, changes);
-    }
-
-    private static String shown(TestOption option, String value) {
-        String normal = OptionRules.normal(option, value);
-        return normal.isEmpty() ? "none" : normal;
     }
 
     /** A node that must lose or duplicate nothing must not do so in another test either. */

@@ -1,5 +1,6 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.bench.plan.TestOption;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
@@ -7,6 +8,7 @@ import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.experiment.OptionOverrides;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
  * How the cells of an experiment ended when they last ran with the same node.
@@ -42,7 +44,8 @@ public record LastResults(Set<String> failed, boolean hasAny) {
                     .orElse(List.of());
             for (CellRecord record : last) {
                 boolean hasRun = record.status() != CellStatus.NOT_RUN && record.status() != CellStatus.NOT_HANDED_IN;
-                if (hasRun && hasSameNode(record, wanted.get(record.id()))) {
+                Cell cell = wanted.get(record.id());
+                if (hasRun && cell != null && hasSameNode(record, cell) && !isPassOfOtherTest(record, cell)) {
                     wanted.remove(record.id());
                     if (!CellGroup.passes(record)) {
                         failed.add(record.id());
@@ -53,10 +56,19 @@ public record LastResults(Set<String> failed, boolean hasAny) {
         return new LastResults(failed, wanted.size() < cells.size());
     }
 
-    private static boolean hasSameNode(CellRecord last, @Nullable Cell cell) {
-        return cell != null
-                && NODE.stream()
-                        .allMatch(name -> Objects.equals(
-                                cell.parameters().get(name), last.parameters().get(name)));
+    /** A pass with other options does not show that a failure is repaired, whereas any failure deserves another try. */
+    private static boolean isPassOfOtherTest(CellRecord last, Cell cell) {
+        return CellGroup.passes(last)
+                && Stream.of(TestOption.values()).anyMatch(option -> {
+                    String then = last.parameters().getOrDefault(option.label(), option.defaultValue());
+                    String now = cell.parameters().getOrDefault(option.label(), option.defaultValue());
+                    return !then.equals(now) && OptionOverrides.changesTest(cell, option, then);
+                });
+    }
+
+    private static boolean hasSameNode(CellRecord last, Cell cell) {
+        return NODE.stream()
+                .allMatch(name -> Objects.equals(
+                        cell.parameters().get(name), last.parameters().get(name)));
     }
 }

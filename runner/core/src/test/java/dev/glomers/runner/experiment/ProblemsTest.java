@@ -59,7 +59,7 @@ final class ProblemsTest {
     void anUnknownKeyIsReportedWithTheNearestOne() {
         assertRefused(START + "optoins: {}\n", """
             x.yaml:4:1: optoins: found an unknown key; did you mean options?
-                expected one of question, workload, node, nodes, services, compose, faults, scenario, options, matrix, exclude, include, repeats, seeds, timeout, expectations, records, tune, memory, race-tests, init, coverage, build-timeout, cases
+                expected one of question, challenge, workload, node, nodes, services, compose, faults, scenario, options, matrix, exclude, include, repeats, seeds, timeout, expectations, report, records, tune, memory, race-tests, init, coverage, build-timeout, cases
             """);
     }
 
@@ -94,10 +94,10 @@ final class ProblemsTest {
                 assertInstanceOf(ReadResult.Rejected.class, result).problems().get(0);
         assertEquals("""
             x.yaml:4:1: optoins: found an unknown key; did you mean options?
-                expected one of question, workload, node, nodes, services, compose,
-                  faults, scenario, options, matrix, exclude, include, repeats, seeds,
-                  timeout, expectations, records, tune, memory, race-tests, init,
-                  coverage, build-timeout, cases\
+                expected one of question, challenge, workload, node, nodes, services,
+                  compose, faults, scenario, options, matrix, exclude, include, repeats,
+                  seeds, timeout, expectations, report, records, tune, memory, race-tests,
+                  init, coverage, build-timeout, cases\
             """, problem.toString());
     }
 

@@ -37,6 +37,7 @@ public final class Cells {
                 new TreeMap<>(),
                 List.of(),
                 ReportChoice.NONE,
+                List.of(),
                 UnjudgedLimits.NONE,
                 Optional.empty());
     }

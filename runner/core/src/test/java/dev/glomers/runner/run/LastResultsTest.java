@@ -40,6 +40,7 @@ final class LastResultsTest {
                         new TreeMap<>(),
                         List.of(),
                         ReportChoice.NONE,
+                        List.of(),
                         UnjudgedLimits.NONE,
                         Optional.empty()))
                 .toList();
@@ -83,6 +84,7 @@ final class LastResultsTest {
                             cell.origins(),
                             List.of(),
                             ReportChoice.NONE,
+                            List.of(),
                             UnjudgedLimits.NONE,
                             Optional.empty());
                 })

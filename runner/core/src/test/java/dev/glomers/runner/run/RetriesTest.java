@@ -55,6 +55,7 @@ final class RetriesTest {
             new TreeMap<>(),
             List.of(),
             ReportChoice.NONE,
+            List.of(),
             UnjudgedLimits.NONE,
             Optional.empty());
 

@@ -38,6 +38,7 @@ final class ShardingTest {
                 Collections.emptySortedMap(),
                 List.of(),
                 ReportChoice.NONE,
+                List.of(),
                 UnjudgedLimits.NONE,
                 Optional.empty());
     }

@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.run;
 
+import dev.glomers.bench.input.OptionFlags;
 import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.checkers.text.Plural;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** The flags of {@code glomers run} that give cells other faults than those of their seeds. */
@@ -27,16 +29,13 @@ final class FaultFlags {
                     + " Maelstrom. Tests that the run lacks get their faults from their seeds.")
     private @Nullable String source;
 
-    /** The commands that reproduce one cell of such a run have this flag, so that they need no archive. */
-    @Option(names = "--nemesis-script", hidden = true)
-    private @Nullable String script;
-
     /** Present once {@link #applyTo} has read the source. */
     private Optional<String> origin = Optional.empty();
 
-    Experiment applyTo(Experiment experiment, ArchiveOption archive) {
+    /** The commands that reproduce one cell of such a run have {@code --nemesis-script}, so that they need no archive. */
+    Experiment applyTo(Experiment experiment, ArchiveOption archive, CommandSpec command) {
         List<Cell> cells = experiment.cells();
-        String given = script;
+        String given = OptionFlags.written(command).get(TestOption.NEMESIS_SCRIPT);
         if (given != null) {
             UserError.require(source == null, PlayedFaults.FLAG, "--faults-from beside it", "one of them");
             return experiment.only(

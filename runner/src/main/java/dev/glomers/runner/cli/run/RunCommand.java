@@ -1,6 +1,8 @@
 package dev.glomers.runner.cli.run;
 
+import dev.glomers.bench.input.OptionFlags;
 import dev.glomers.bench.input.StoredSecrets;
+import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.os.DryRun;
 import dev.glomers.bench.session.output.StoreDetail;
 import dev.glomers.checkers.text.Plural;
@@ -63,6 +65,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@link RunFlags} has the options that change how cells run. */
@@ -77,6 +80,7 @@ import picocli.CommandLine.Option;
                 --resume continues the run.
                 """, footer = """
                 glomers run gossip-glomers --node ./my-node --only 3
+                glomers run gossip-glomers --node ./my-node --only 3e --topology tree4
                 glomers run my-experiment.yaml --junit results.xml
                 """)
 public final class RunCommand extends ArchiveCommand {
@@ -184,6 +188,11 @@ public final class RunCommand extends ArchiveCommand {
     private boolean hasFailedBuild;
 
     @Override
+    public void addOptions(CommandSpec command) {
+        OptionFlags.addTo(command, List.of(TestOption.values()));
+    }
+
+    @Override
     protected ExitCode run() {
         return isDryRun ? DryRun.during(this::planAndRun) : planAndRun();
     }
@@ -205,6 +214,7 @@ public final class RunCommand extends ArchiveCommand {
     private ExitCode planAndRun() {
         RunOptions options = flags.options();
         UserError.require(!isFresh || !resume.isGiven(), "--fresh", "--resume beside it", "one of them, or none");
+        OverrideFlags overrides = OverrideFlags.of(spec(), isQuick);
         ci.check();
         if (revision == null && !isDryRun) {
             node.buildWith(newBuilds(this::continueAfterFailedBuild));
@@ -213,7 +223,7 @@ public final class RunCommand extends ArchiveCommand {
         Experiment read =
                 extension.isGiven() ? extension.experiment(node.isGiven()) : experimentArgument.read(this, node);
         OwnNodes own = node.in(read, selection, NodeDirectory.printer(terminal()));
-        Experiment experiment = faults.applyTo(picked(own.experiment()), archive);
+        Experiment experiment = faults.applyTo(picked(own.experiment(), overrides), archive, spec());
         if (experiment.cells().isEmpty()) {
             terminal().text("Nothing failed when these tests last ran with this node. Without --failed, all run.");
             return requireBuiltToPass(ExitCode.MET);
@@ -291,10 +301,10 @@ public final class RunCommand extends ArchiveCommand {
                 : verbose.applyTo(super.terminal());
     }
 
-    private Experiment picked(Experiment all) {
-        List<Cell> cells = extension.isGiven() ? extension.cells(all) : selected(all);
-        return all.only(cells.stream()
-                .map(cell -> isQuick ? cell.quick() : cell)
+    private Experiment picked(Experiment all, OverrideFlags overrides) {
+        Experiment changed = overrides.applyTo(all.only(extension.isGiven() ? extension.cells(all) : selected(all)));
+        List<Cell> cells = onlyFailed && !extension.isGiven() ? failed(changed, all) : changed.cells();
+        return changed.only(cells.stream()
                 .map(cell -> hasOwnSeeds ? cell.withOwnSeed() : cell)
                 .map(cell -> revision == null ? cell : at(revision, cell))
                 .toList());
@@ -307,18 +317,22 @@ public final class RunCommand extends ArchiveCommand {
             UserError.require(isInRange, "--repeats", repeats, "1 to " + MoreSeeds.HIGHEST_LIMIT);
             cells = new FurtherRepeats(all.cells()).fill(cells, cells, repeats);
         }
-        if (onlyFailed) {
-            LastResults last = LastResults.of(archive.open(), all.name(), cells);
-            UserError.require(
-                    last.hasAny(),
-                    "--failed",
-                    "no earlier run of these tests with this node in " + archive.folder(),
-                    "a run without --failed first");
-            cells = cells.stream()
-                    .filter(cell -> last.failed().contains(cell.id()))
-                    .toList();
-        }
         return cells;
+    }
+
+    /** A later pass ends a failure if it had the options of this command line, or those of the experiment. */
+    private List<Cell> failed(Experiment experiment, Experiment unchanged) {
+        LastResults last = LastResults.of(archive.open(), experiment.name(), experiment.cells());
+        LastResults plain = LastResults.of(archive.open(), experiment.name(), selected(unchanged));
+        UserError.require(
+                last.hasAny() || plain.hasAny(),
+                "--failed",
+                "no earlier run of these tests with this node in " + archive.folder(),
+                "a run without --failed first");
+        return experiment.cells().stream()
+                .filter(cell ->
+                        last.failed().contains(cell.id()) && plain.failed().contains(cell.id()))
+                .toList();
     }
 
     private Cell at(String name, Cell cell) {

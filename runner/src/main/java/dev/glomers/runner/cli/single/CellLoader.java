@@ -12,12 +12,12 @@ import dev.glomers.runner.engine.EmbeddedEngine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.NodeSpec;
+import dev.glomers.runner.experiment.OptionOverrides;
 import dev.glomers.runner.experiment.OwnNodes;
 import dev.glomers.runner.run.CellTask;
 import dev.glomers.runner.run.NodeBuilds;
 import dev.glomers.runner.support.UserError;
 import java.nio.file.Path;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,10 +37,8 @@ record CellLoader(GlomersCommand command, NodeBuilds builds) {
             throw ArchivedTests.severalCells(
                     target, cells.stream().map(Cell::id).toList());
         }
-        Map<TestOption, String> changed = new EnumMap<>(TestOption.class);
-        changed.putAll(arguments.isQuick ? cells.get(0).quickOptions() : Map.of());
-        changed.putAll(values);
-        Cell cell = builds.ready(List.of(cells.get(0).underConditions(changed))).get(0);
+        Cell changed = new OptionOverrides(values).applyTo(cells.get(0), arguments.isQuick);
+        Cell cell = builds.ready(List.of(changed)).get(0);
         if (cell.node() instanceof NodeSpec.Missing missing) {
             throw new UserError(target + ": found no node for the test " + cell.id() + ": " + missing.why());
         }

@@ -20,6 +20,7 @@ import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.help.HelpPointer;
 import dev.glomers.runner.cli.selection.CellSelection;
 import dev.glomers.runner.cli.selection.ExperimentArgument;
+import dev.glomers.runner.cli.selection.TestOptionFlags;
 import dev.glomers.runner.support.UserError;
 import dev.glomers.wire.Json;
 import java.io.IOException;

@@ -19,6 +19,7 @@ import dev.glomers.runner.cli.common.GlomersCommand;
 import dev.glomers.runner.cli.common.ShutdownGuard;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.help.HelpPointer;
+import dev.glomers.runner.cli.selection.TestOptionFlags;
 import dev.glomers.runner.programs.files.UnusableNodeException;
 import dev.glomers.runner.run.NodeBuilds;
 import dev.glomers.runner.support.UserError;
@@ -59,6 +60,11 @@ abstract class SingleTestCommand extends ArchiveCommand {
         return false;
     }
 
+    /** How many tests run, unless one of them does not pass. */
+    int testCount() {
+        return 1;
+    }
+
     abstract ExitCode run(LoadedTest loaded) throws IOException, InterruptedException;
 
     /** Called on another thread after Ctrl-C. By default, this interrupts the test and ends its nodes. */
@@ -91,7 +97,13 @@ abstract class SingleTestCommand extends ArchiveCommand {
             isStopped = true;
             stop(running);
         };
-        return ShutdownGuard.during(stop, () -> loadAndRun(values));
+        return ShutdownGuard.during(stop, () -> {
+            ExitCode code = loadAndRun(values);
+            for (int done = 1; done < testCount() && code == ExitCode.MET && !isStopped; done++) {
+                code = loadAndRun(values);
+            }
+            return isStopped && testCount() > 1 ? ExitCode.INTERRUPTED : code;
+        });
     }
 
     private ExitCode loadAndRun(Map<TestOption, String> values) {

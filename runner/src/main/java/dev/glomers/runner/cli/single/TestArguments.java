@@ -88,9 +88,16 @@ public final class TestArguments {
     @Option(names = "--quick", description = "For an experiment, run the shorter test of `glomers run --quick`.")
     boolean isQuick;
 
-    /** Only exists to tell users of Maelstrom what to write instead. */
+    /** {@link MaelstromLine} translates this flag for {@code test}. Other commands say what to write instead. */
     @Option(names = "--bin", hidden = true)
     private @Nullable String bin;
+
+    /** Maelstrom's ids of the nodes, which {@code --node-count} replaces. */
+    @Option(names = "--nodes", split = ",\\s*", hidden = true)
+    private List<String> nodeIds = List.of();
+
+    /** Without {@code --seed}, a new test of a workload takes the first suitable seed from this one on. */
+    long lowestSeed;
 
     /** The arguments that name this test, and change nothing in it. */
     static TestArguments naming(Path test) {
@@ -107,6 +114,15 @@ public final class TestArguments {
         if (bin != null) {
             throw new UserError("--bin: found Maelstrom's name for a node; write --node " + ShellWords.quoted(bin));
         }
+        if (nodeIds.size() == 1 && nodeIds.get(0).matches("[0-9]+")) {
+            throw new UserError(
+                    "--nodes: found a number; expected ids such as n1,n2, or --node-count " + nodeIds.get(0));
+        }
+        UserError.require(
+                nodeIds.isEmpty() || workload != null,
+                "--nodes",
+                "no --workload",
+                "a line of maelstrom test, or --node-count");
         int afterDashes = line.contains("--") ? line.size() - line.indexOf("--") - 1 : 0;
         if (arguments.size() > afterDashes) {
             throw new UserError(arguments.get(0) + ": found one argument too many; expected one " + LABEL
@@ -136,6 +152,10 @@ public final class TestArguments {
         return target == null ? "" : target.toString();
     }
 
+    List<String> nodeIds(Map<TestOption, String> values) {
+        return values.containsKey(TestOption.NODE_COUNT) ? List.of() : nodeIds;
+    }
+
     boolean namesNode() {
         return node.isGiven() || program != null;
     }
@@ -147,6 +167,7 @@ public final class TestArguments {
                 .workload(workload)
                 .node(program == null ? null : new NodeChoice.Program(program))
                 .arguments(arguments)
+                .nodeIds(nodeIds(values))
                 .values(values)
                 .seed(seed)
                 .clock(clock == null ? null : clock.name());

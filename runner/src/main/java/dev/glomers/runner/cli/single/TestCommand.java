@@ -24,6 +24,8 @@ import picocli.CommandLine.Option;
                 A test of an experiment must also meet its expectations. Unlike `glomers run`, the command does
                 not retry the test, and ignores its `timeout`.
 
+                To run a `maelstrom test` line, write `glomers` before it.
+
                 The exit code is 0 if the test passes, 1 if it fails, and 4 if there is no verdict. See
                 docs/hunt.md.
                 """,
@@ -31,6 +33,7 @@ import picocli.CommandLine.Option;
                 glomers test broadcast --node ./node.py --node-count 5 --nemesis partition
                 glomers test broadcast --program broadcast -- --strategy star
                 glomers test gossip-glomers --only 3c --node ./node.py
+                glomers ./maelstrom test -w echo --bin node.py --time-limit 10
                 """)
 public final class TestCommand extends SingleTestCommand {
     @Mixin
@@ -50,6 +53,25 @@ public final class TestCommand extends SingleTestCommand {
                     + " docs/troubleshooting.md#find-out-why-a-test-does-not-reproduce.")
     private boolean runsTwice;
 
+    /** A flag of Maelstrom. Each test has the next seed. */
+    @Option(names = "--test-count", hidden = true)
+    private int testCount = 1;
+
+    @Override
+    void checkFlags() {
+        UserError.require(testCount > 0, "--test-count", testCount, "1 or more");
+        UserError.require(
+                testCount == 1 || arguments.target().isEmpty() && arguments.seed == null,
+                "--test-count",
+                "a TEST or --seed beside it",
+                "a line of maelstrom test with -w; glomers hunt tries many seeds");
+    }
+
+    @Override
+    int testCount() {
+        return testCount;
+    }
+
     @Override
     boolean isText() {
         return format.isText();
@@ -58,6 +80,7 @@ public final class TestCommand extends SingleTestCommand {
     @Override
     ExitCode run(LoadedTest loaded) throws IOException, InterruptedException {
         PreparedTest test = loaded.test();
+        arguments.lowestSeed = test.plan().seed() + 1;
         if (scenarioOut != null) {
             UserError.require(
                     test.plan().clock() == TestPlan.Clock.VIRTUAL,

@@ -167,7 +167,8 @@ record TestLoader(TestArguments arguments, Map<TestOption, String> values, Archi
             String why = String.valueOf(e.getMessage());
             throw new UserError(why.startsWith(workload) ? why : workload + ": " + why);
         }
-        int nodes = Integer.parseInt(value(TestOption.NODE_COUNT));
+        List<String> ids = arguments.nodeIds(values);
+        int nodes = ids.isEmpty() ? Integer.parseInt(value(TestOption.NODE_COUNT)) : ids.size();
         TestDraft settings = arguments.settings(values, Optional.of(workload)).workload(workload);
         if (!values.containsKey(TestOption.CONCURRENCY)
                 && WorkloadFactory.problem(workload, nodes, nodes).isPresent()) {
@@ -175,8 +176,8 @@ record TestLoader(TestArguments arguments, Map<TestOption, String> values, Archi
             settings.values(Map.of(TestOption.CONCURRENCY, "2n"));
         }
         if (arguments.seed == null) {
-            LongStream seeds = LongStream.iterate(0, seed -> seed + 1);
-            settings.seed(FaultSeeds.first(nodes, this::value, seeds).orElse(0));
+            LongStream seeds = LongStream.iterate(arguments.lowestSeed, seed -> seed + 1);
+            settings.seed(FaultSeeds.first(nodes, this::value, seeds).orElse(arguments.lowestSeed));
         }
         return new LoadedTest(settings.toTest(HERE), "", Optional.empty());
     }

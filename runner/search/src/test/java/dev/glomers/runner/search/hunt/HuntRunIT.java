@@ -122,6 +122,7 @@ final class HuntRunIT {
                 Collections.emptySortedMap(),
                 List.of(),
                 ReportChoice.NONE,
+                List.of(),
                 UnjudgedLimits.NONE,
                 Optional.empty());
     }
@@ -472,6 +473,7 @@ final class HuntRunIT {
                 Collections.emptySortedMap(),
                 List.of(),
                 ReportChoice.NONE,
+                List.of(),
                 UnjudgedLimits.NONE,
                 Optional.empty());
         HuntRun.Limits limits = new HuntRun.Limits(1, 6, LONG, 100, OptionalInt.empty());

@@ -1,4 +1,4 @@
-package dev.glomers.runner.cli.single;
+package dev.glomers.runner.cli.selection;
 
 import dev.glomers.bench.input.OptionFlags;
 import dev.glomers.bench.plan.OptionRules;
@@ -10,7 +10,7 @@ import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Reads the {@link OptionFlags} of {@code glomers}, whose durations may have a unit. */
-final class TestOptionFlags {
+public final class TestOptionFlags {
 
     private TestOptionFlags() {}
 
@@ -19,7 +19,7 @@ final class TestOptionFlags {
      *
      * @throws UserError if a value is wrong
      */
-    static Map<TestOption, String> values(CommandSpec command) {
+    public static Map<TestOption, String> values(CommandSpec command) {
         Map<TestOption, String> values = OptionFlags.written(command);
         values.replaceAll((option, written) -> {
             Optional<TestOption.Mistake> mistake = OptionRules.mistakeWithUnit(option, written);
@@ -31,7 +31,7 @@ final class TestOptionFlags {
         return values;
     }
 
-    private static UserError error(TestOption option, TestOption.Mistake mistake) {
+    public static UserError error(TestOption option, TestOption.Mistake mistake) {
         String fix = mistake.fix().isEmpty() ? "" : mistake.fix() + "\n    ";
         String message = "--" + option.label() + ": found \"" + mistake.found() + "\"; " + fix + "expected "
                 + mistake.expected();

@@ -1,0 +1,63 @@
+package dev.glomers.runner.experiment;
+
+import dev.glomers.bench.plan.TestOption;
+import dev.glomers.bench.support.Enumeration;
+import dev.glomers.runner.experiment.compat.ReleasedChallenges;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/** The test options that a command line sets for the cells of an experiment. The cells keep their ids. */
+public record OptionOverrides(Map<TestOption, String> values) {
+    /** These options decide what is logged, who runs the nodes and when Glomers gives up, but not what is tested. */
+    static final List<TestOption> OF_MACHINE = List.of(
+            TestOption.STARTUP_TIMEOUT,
+            TestOption.COMPUTE_LIMIT,
+            TestOption.USER,
+            TestOption.LOG_STDERR,
+            TestOption.LOG_NET_SEND,
+            TestOption.LOG_NET_RECV);
+
+    /** Whether the cell would be another test with this value of an option. */
+    public static boolean changesTest(Cell cell, TestOption option, String value) {
+        boolean isUnused = option == TestOption.TOPOLOGY && !cell.workload().equals("broadcast");
+        return !isUnused
+                && !OF_MACHINE.contains(option)
+                && !cell.option(option).equals(value)
+                && !CanonicalValues.of(option, cell.option(option)).equals(CanonicalValues.of(option, value));
+    }
+
+    /** @param isQuick whether the options of {@link Cell#quick} apply too, where these do not replace them */
+    public Cell applyTo(Cell cell, boolean isQuick) {
+        Map<TestOption, String> all = new EnumMap<>(TestOption.class);
+        all.putAll(isQuick ? cell.withOptions(values).quickOptions() : Map.of());
+        all.putAll(values);
+        // A value that the cell already has must not change its spelling, on which its seed may depend.
+        all.entrySet()
+                .removeIf(each -> CanonicalValues.of(each.getKey(), cell.option(each.getKey()))
+                        .equals(CanonicalValues.of(each.getKey(), each.getValue())));
+        if (all.isEmpty()) {
+            return cell;
+        }
+        Cell changed = cell.underConditions(all);
+        if (!changes(cell)) {
+            return changed;
+        }
+        String reason = "the command line sets " + describe();
+        return changed.withNote(
+                ReleasedChallenges.contains(cell)
+                        ? ChallengeCase.note(reason)
+                        : "This test differs from its experiment, because " + reason + ".");
+    }
+
+    public boolean changes(Cell cell) {
+        return values.entrySet().stream().anyMatch(each -> changesTest(cell, each.getKey(), each.getValue()));
+    }
+
+    /** {@code latency to 50 and topology to tree4}. */
+    public String describe() {
+        return Enumeration.and(values.entrySet().stream()
+                .map(each -> each.getKey().label() + " to " + each.getValue())
+                .toList());
+    }
+}
