@@ -73,7 +73,7 @@ final class ArchitectureIT {
             "sim.FaultModel",
             "workload.{NamedWorkload,WorkloadFactory,WorkloadOptions,Workloads}",
             // Running it.
-            "session.{Recovery,Session,SessionObserver}",
+            "session.{NodeProbe,Recovery,Session,SessionObserver}",
             "session.output",
             "session.recording.Recording",
             "simulation",

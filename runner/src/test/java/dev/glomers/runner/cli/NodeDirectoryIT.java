@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.cli.common.ExitCode;
-import dev.glomers.runner.experiment.discovery.NodeFiles;
+import dev.glomers.runner.programs.choice.Candidates;
 import dev.glomers.runner.programs.files.UnusableNodeException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -91,20 +91,18 @@ final class NodeDirectoryIT {
 
         Said said = plan("--only", "1,3");
 
-        assertEquals(0, said.exitCode(), said.text());
         assertTrue(said.text().contains("""
-                The programs for the challenges:
-                  1         first/main
-                  3a,3c,3d  bin/broadcast
-                  3b        bin/3b
-                  3e,3de    bin/broadcast-e
+                  tested    1         first/main
+                  tested    3a,3c,3d  bin/broadcast
+                  tested    3e,3de    bin/broadcast-e
+                  broken    3b        bin/3b
+                  no node             run.sh
                 """), said.text());
-        assertTrue(said.text().contains("nothing shows that they are nodes: run.sh."), said.text());
         assertFalse(Files.exists(mark));
     }
 
     @Test
-    void aScriptThatOnlyStartsAModuleOfAPackageIsFoundAndBeatsOneForASimilarWorkload() throws IOException {
+    void aScriptThatOnlyStartsAModuleOfAPackageIsFound() throws IOException {
         Files.createDirectory(folder.resolve("lib"));
         String loop = Files.readString(node("pn_counter.py", "{'add': {}, 'read': {'value': 0}}"));
         Files.writeString(folder.resolve("lib/sums.py"), "def run():\n" + loop.indent(4));
@@ -146,7 +144,7 @@ final class NodeDirectoryIT {
         Files.delete(echo);
         Said open = run(List.of("--dry-run"), "--only", "1");
         assertEquals(0, open.exitCode(), open.text());
-        assertTrue(open.text().contains("  1  another and other\n"), open.text());
+        assertTrue(open.text().contains("  1  another\n  tested    1  other\n"), open.text());
     }
 
     @Test
@@ -201,14 +199,14 @@ final class NodeDirectoryIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"pn_counter, g_counter", "old_counter, g_counter and old_counter"})
-    void aSolutionThatFailsSomeRequestsKeepsItsChallenge(String working, String chosen) throws IOException {
+    @ValueSource(strings = {"pn_counter", "old_counter"})
+    void aSolutionThatFailsSomeRequestsKeepsItsChallenge(String working) throws IOException {
         node("g_counter", SET);
         node(working, "{'add': {}, 'read': {'value': 0}}");
 
         Said said = plan("--only", "4");
 
-        assertTrue(said.text().contains("  4  " + chosen + "\n"), said.text());
+        assertTrue(said.text().contains("  4  g_counter\n  tested    4  " + working + "\n"), said.text());
     }
 
     @Test
@@ -221,7 +219,7 @@ final class NodeDirectoryIT {
 
         assertEquals(ExitCode.MISSED.code(), said.exitCode(), said.text());
         assertTrue(said.text().contains("1-echo: valid"), said.text());
-        assertTrue(said.text().contains("  3a  new-broadcast and old-broadcast\n"), said.text());
+        assertTrue(said.text().contains("  3a  new-broadcast\n  tested    3a  old-broadcast\n"), said.text());
     }
 
     @ParameterizedTest
@@ -249,7 +247,7 @@ final class NodeDirectoryIT {
         executable("lib/wire.py", "FIELDS = 'in_reply_to', 'msg_id'\n");
         Path script = executable("first.py", "#!/usr/bin/env python3\nimport lib\n" + code + "\n");
 
-        assertEquals(List.of(script), NodeFiles.in(folder).nodes());
+        assertEquals(List.of(script), Candidates.at(folder).startable());
     }
 
     @ParameterizedTest
@@ -262,8 +260,11 @@ final class NodeDirectoryIT {
 
         assertEquals(ExitCode.MISSED.code(), said.exitCode(), said.text());
         assertTrue(said.text().contains(error), said.text());
-        assertTrue(said.text().contains(name + " answered no workload"), said.text());
-        assertEquals(0, run(List.of("--quick"), "--only", "1").exitCode());
+        assertTrue(said.text().contains("broken    3a  " + name), said.text());
+        // Without a telling name, it may be a second solution of the selected challenge.
+        assertEquals(
+                name.equals("broadcast.py"),
+                run(List.of("--quick"), "--only", "1").exitCode() == 0);
     }
 
     @ParameterizedTest
@@ -286,22 +287,14 @@ final class NodeDirectoryIT {
         String loop = Files.readString(library).replaceFirst("#!.*\n", "");
         Files.writeString(library, "def serve():\n" + loop.indent(4));
         Path echo = Files.writeString(folder.resolve("echo.py"), "import wire\nwire.serve()\n");
-        Files.writeString(folder.resolve("deploy.py"), loop);
+        Files.writeString(folder.resolve("deploy.py"), "import wire\nprint('ok')\n");
 
         Said said = run(List.of("--quick"), "--only", "1");
 
         assertEquals(0, said.exitCode(), said.text());
         assertTrue(said.text().contains("1-echo: valid"), said.text());
-        assertEquals(List.of(echo), NodeFiles.in(folder).nodes());
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"echo.ts", "go.mod", "Echo.scala", "echo.cljs"})
-    void aScriptWithoutAShebangIsNoNodeInACompiledProject(String source) throws Exception {
-        Files.writeString(folder.resolve("echo.js"), "echo_ok in_reply_to msg_id");
-        Files.writeString(folder.resolve(source), "");
-
-        assertEquals(NodeFiles.none(), NodeFiles.in(folder));
+        assertTrue(said.text().contains("no node      wire.py"), said.text());
+        assertEquals(List.of(echo, library), Candidates.at(folder).startable());
     }
 
     @Test
@@ -333,7 +326,7 @@ final class NodeDirectoryIT {
 
         assertEquals(0, said.exitCode(), said.text());
         assertTrue(said.text().contains("1-echo: valid"), said.text());
-        assertFalse(said.text().contains("answered no workload"), said.text());
+        assertFalse(said.text().contains("broken"), said.text());
     }
 
     @ParameterizedTest
@@ -358,7 +351,7 @@ final class NodeDirectoryIT {
 
         assertEquals(ExitCode.MISSED.code(), said.exitCode(), said.text());
         assertTrue(said.text().contains("1-echo: valid"), said.text());
-        assertTrue(said.text().contains("broadcast.py cannot run"), said.text());
+        assertTrue(said.text().contains("broadcast.py is broken. It cannot run"), said.text());
     }
 
     @Test
@@ -380,8 +373,7 @@ final class NodeDirectoryIT {
         }
         assertFalse(said.text().contains("stale"), said.text());
         assertEquals(
-                ExitCode.BAD_INPUT.code(),
-                run(List.of("--quick"), "--only", "1").exitCode());
+                ExitCode.MISSED.code(), run(List.of("--quick"), "--only", "1").exitCode());
     }
 
     @Test
@@ -406,8 +398,8 @@ final class NodeDirectoryIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"None, false", "[1], false", "1, true"})
-    void aProgramForAnotherChallengeGetsTransactionsOnlyIfItReadsRegisters(String read, boolean isChosen)
+    @CsvSource({"None, true", "[1], false", "1, true"})
+    void aProgramForAnotherChallengeGetsTransactionsUnlessItReadsLists(String read, boolean isChosen)
             throws IOException {
         node("echo", "{'txn': {'txn': [[f, k, v or " + read + "] for f, k, v in body.get('txn', [])]}}");
         String said = plan("--only", "6a").text();
@@ -417,11 +409,10 @@ final class NodeDirectoryIT {
     @Test
     void aSetIsNotTakenForACounter() throws IOException {
         node("echo", ECHO);
-        node("set", SET);
+        node("set", "{'add': {}, 'read': {'value': [0]}}");
         Said said = plan("--only", "1,4");
         assertTrue(said.text().contains("--only 4: found no node for this challenge"), said.text());
-        assertTrue(
-                said.text().contains("no program was found for them: 4. To name one, add --node 4=PATH"), said.text());
+        assertTrue(said.text().contains("No program for 4. To name one, add --node 4=PATH"), said.text());
     }
 
     @Test
@@ -435,8 +426,6 @@ final class NodeDirectoryIT {
                 "node_modules/x/echo",
                 "env/bin/echo",
                 "tests/echo",
-                "test_echo.py",
-                "deploy.py",
                 "target/debug/deps/echo-1f",
                 "target/debug/build/x/echo",
                 "maelstrom/demo/echo.py")) {
@@ -445,13 +434,14 @@ final class NodeDirectoryIT {
         executable("solutions/env/pyvenv.cfg", "");
         executable("solutions/maelstrom/lib/maelstrom.jar", "");
         executable("solutions/plot.py", "#!/usr/bin/env python3\nimport wire\n");
-        executable("solutions/drive.py", Files.readString(plain) + "import subprocess\n");
+        executable("solutions/drive.py", Files.readString(plain).replace("sys.stdin", "subprocess.Popen(NODE).stdout"));
+        executable("solutions/test_echo.py", Files.readString(plain) + "assert reply\n");
         executable("solutions/tool", "\u007fELF\0 a binary without the protocol");
         Files.createSymbolicLink(
                 folder.resolve("solutions/link"), node("outside/echo", ECHO).getParent());
 
         assertEquals(
-                List.of(plain, withLibrary),
-                NodeFiles.in(folder.resolve("solutions")).nodes());
+                List.of(plain, withLibrary, folder.resolve("solutions/wire.py")),
+                Candidates.at(folder.resolve("solutions")).startable());
     }
 }

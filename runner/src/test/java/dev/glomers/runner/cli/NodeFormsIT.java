@@ -193,22 +193,24 @@ final class NodeFormsIT {
         Files.writeString(folder.resolve("kafka/mvnw"), "#!/bin/sh\necho missing semicolon; exit 1\n");
         samples.write("own.yaml", SUITE + "node: {command: ., build: auto}\n");
 
-        String said = glomers(ExitCode.BAD_INPUT, "run own.yaml");
+        String said = glomers(ExitCode.MISSED, "run own.yaml");
 
         assertHas("missing semicolon", said);
-        assertHas("No test failed, but a part of the node was not built", said);
+        assertHas("The program kafka is broken", said);
     }
 
     @Test
     void submissionsAreBuiltOnlyWhenTheTeacherAsks() throws Exception {
         new JavaSamples(folder.resolve("students/ann")).projectWithFakeWrapper();
-        for (String nodes : List.of("{from: students/*/}", "{from: students/*/, command: .}", "{ann: students/ann}")) {
+        for (String nodes : List.of("{from: students/*/}", "{from: students/*/, command: .}")) {
             samples.write("class.yaml", SUITE + "nodes: " + nodes + "\n");
             start("run class.yaml").process().waitFor();
             assertHas("build: auto", Files.readString(output).replaceAll("\\s+", " "));
         }
         assertFalse(Files.exists(folder.resolve("students/ann/target/builds.log")));
         samples.write("class.yaml", SUITE + "nodes: {from: students/*/, build: auto}\n");
+        assertHas("ann: valid", passes("run class.yaml"));
+        samples.write("class.yaml", SUITE + "nodes: {ann: students/ann}\n");
         assertHas("ann: valid", passes("run class.yaml"));
     }
 
@@ -283,7 +285,7 @@ final class NodeFormsIT {
                     }
                 }
                 """);
-        assertHas("nothing shows that they are nodes: .glomers/cmd-tool", passes("run suite.yaml --node ."));
+        assertHas("no node         .glomers/cmd-tool", passes("run suite.yaml --node ."));
     }
 
     @Test

@@ -21,6 +21,9 @@ import java.util.Optional;
  * @param arguments its command line
  */
 public record Handover(Class<?> main, List<String> arguments, String image) {
+    /** Beside programs that the command builds again for Linux: a link to their build file, which the container must see. */
+    public static final String PORTABLE_MARK = ".portable";
+
     /** In the shared directory: the programs that must be able to run, one on each line. */
     private static final String PROGRAMS = "programs";
     /** In the shared directory: why they cannot. */
@@ -133,6 +136,9 @@ public record Handover(Class<?> main, List<String> arguments, String image) {
     /** Says nothing about a missing file: a build may still make it, and otherwise the test reports it. */
     private static Optional<String> problemOf(String program) {
         if (Files.isRegularFile(Path.of(program))) {
+            if (Files.exists(Path.of(program).resolveSibling(PORTABLE_MARK))) {
+                return Optional.empty();
+            }
             ProgramFile file = new ProgramFile(Path.of(program));
             return file.problem().or(file::foreign);
         }

@@ -2,6 +2,7 @@ package dev.glomers.runner.archive;
 
 import dev.glomers.runner.programs.fate.Fate;
 import dev.glomers.runner.programs.fate.ProgramFate;
+import dev.glomers.runner.support.UserError;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -49,6 +50,14 @@ public record ProgramFates(List<ProgramFate> programs) {
         return with(Fate.BROKEN).stream()
                 .filter(each -> each.challenges().isEmpty())
                 .toList();
+    }
+
+    /** Ends a command that archives no fates, if it could pass although a program is broken. */
+    public void requireTestsForBroken() {
+        brokenWithoutTest().stream().findFirst().ifPresent(broken -> {
+            throw new UserError(broken.title() + ": found a broken program; repair it, or name only the others\n    "
+                    + broken.evidence());
+        });
     }
 
     /** A sentence that names the broken programs. If there is one, the run fails, whatever its tests say. */

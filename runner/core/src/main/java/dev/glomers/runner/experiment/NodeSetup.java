@@ -1,5 +1,8 @@
 package dev.glomers.runner.experiment;
 
+import dev.glomers.runner.programs.build.BuildRequest;
+import dev.glomers.runner.programs.project.BuildSettings;
+import dev.glomers.runner.programs.project.BuildVariables;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -50,6 +53,34 @@ public record NodeSetup(
                 .filter(setup -> setup.build().isPresent())
                 .distinct()
                 .toList();
+    }
+
+    /** The setup with those variables of a matrix that its build reads. The others are added for each test. */
+    public NodeSetup withBuildVariables(SortedMap<String, String> variables) {
+        String script = build.map(NodeBuild::script).orElse("");
+        SortedMap<String, String> all = new TreeMap<>(variables);
+        all.keySet().removeIf(name -> !BuildVariables.isRead(name, script, folder));
+        environment.forEach(all::putIfAbsent);
+        return new NodeSetup(node, folder, all, build, user, builtBy);
+    }
+
+    /** The variables that a matrix gives to a cell. */
+    public static SortedMap<String, String> variablesOf(Cell cell) {
+        SortedMap<String, String> variables = new TreeMap<>();
+        cell.parameters().forEach((name, value) -> {
+            if (Tunable.isVariable(name)) {
+                variables.put(name.substring(Tunable.ENVIRONMENT_PREFIX.length()), value);
+            }
+        });
+        return variables;
+    }
+
+    /** Its build, which must be present. */
+    public BuildRequest request(boolean isForContainer) {
+        NodeBuild its = build.orElseThrow();
+        BuildSettings settings = new BuildSettings(its.hasOwnScript() ? its.script() : "", environment, isForContainer);
+        return new BuildRequest(
+                folder, settings, !its.script().isEmpty(), its.revision().map(NodeBuild.Revision::name), its.limit());
     }
 
     public NodeSetup with(Path otherDirectory, Optional<NodeBuild> otherBuild) {

@@ -29,8 +29,8 @@ final class NodeShorthand {
     }
 
     /**
-     * The value of {@code node}, with {@code build: auto} if it names a project. An entry of {@code nodes} may be
-     * somebody else's code, so it has to ask for that build itself.
+     * The value of {@code node} or of an entry of {@code nodes}, with {@code build: auto} if it names a project. The
+     * directories that {@code from} finds are other people's code, so they are built only if the experiment says so.
      */
     static Yaml expanded(Yaml value, Path experimentDirectory) {
         if (value instanceof Yaml.Sequence) {
@@ -49,7 +49,7 @@ final class NodeShorthand {
                 .filter(NodeShorthand::isPath)
                 .flatMap(word -> CommandReader.path(directory, word).stream())
                 .anyMatch(path -> !Projects.at(path).isEmpty());
-        if (namesProject && !node.has(BUILD)) {
+        if (namesProject && !node.has(BUILD) && !node.has("program")) {
             return with(node, BUILD, NodeSetup.NodeBuild.AUTO);
         }
         return runsOnJvm(node) ? node : value;

@@ -5,6 +5,7 @@ import dev.glomers.bench.input.SystemFile;
 import dev.glomers.bench.input.system.CommandReader;
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.programs.choice.Candidate;
 import dev.glomers.runner.programs.files.UnusableNodeException;
 import dev.glomers.runner.programs.jvm.Jar;
 import dev.glomers.runner.programs.jvm.JavaCommand;
@@ -130,6 +131,21 @@ public sealed interface NodeSpec {
                     .map(setup -> Path.of("./" + setup.folder().relativize(program)))
                     .orElse(program);
             return new Command(named, arguments, workplace);
+        }
+
+        /** The same node with a program that was found in a directory, followed by its own arguments. */
+        public Command running(Candidate program) {
+            Command direct = running(program.file());
+            if (program.script().isEmpty()) {
+                return direct;
+            }
+            List<String> all = Stream.concat(program.arguments(direct.executable).stream(), arguments.stream())
+                    .toList();
+            Optional<NodeSetup> inPackage = program.module()
+                    .map(module -> workplace
+                            .map(setup -> setup.with(module.root(), Optional.empty()))
+                            .orElse(new NodeSetup(module.name(), module.root(), new TreeMap<>(), Optional.empty())));
+            return new Command(program.executable(), all, inPackage.or(() -> workplace));
         }
 
         /** The jars, classes and other files that the node reads, if its executable is {@code java}. */

@@ -53,7 +53,10 @@ record NodesReader(SubmissionReader submissionReader) {
                     entry.key().refuse(alike(other, name), "names that people can tell apart", "rename one");
                 }
                 submissionReader
-                        .read(new Yaml.Scalar(entry.key(), name, Yaml.Kind.TEXT), entry.value(), Optional.empty())
+                        .read(
+                                new Yaml.Scalar(entry.key(), name, Yaml.Kind.TEXT),
+                                NodeShorthand.expanded(entry.value(), submissionReader.folder()),
+                                Optional.empty())
                         .ifPresent(node -> nodes.put(name, node));
             });
         });

@@ -80,7 +80,7 @@ public record OwnNodes(Experiment experiment, List<LeftOut> leftOut) {
                 .map(cell -> cell.node().label())
                 .distinct()
                 .collect(Collectors.joining(", "));
-        String question = experiment.question() + " (node: " + labels + ")";
+        String question = experiment.question() + (labels.isEmpty() ? "" : " (node: " + labels + ")");
         return new OwnNodes(experiment.with(experiment.name(), question, List.copyOf(cells.values())), leftOut);
     }
 

@@ -1,12 +1,14 @@
 package dev.glomers.runner.run;
 
 import dev.glomers.bench.process.os.ProcessCpu;
+import dev.glomers.bench.process.tracer.LinuxContainer;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellDetail;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.RunWriter;
+import dev.glomers.runner.engine.DockerEngine;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Expectation;
@@ -91,7 +93,9 @@ public final class ExperimentRun {
         try (NodeBuilds builds = new NodeBuilds(writer.directory(), writer::addProvenance, stopSwitch, events)) {
             List<Cell> virtual = new ArrayList<>();
             List<Cell> real = new ArrayList<>();
-            for (Cell cell : builds.ready(cells)) {
+            List<Cell> ready = builds.ready(cells, fates -> fates.addTo(writer));
+            boolean runsOnOtherSystem = engine instanceof DockerEngine && LinuxContainer.isNeeded();
+            for (Cell cell : runsOnOtherSystem ? builds.forContainers(ready) : ready) {
                 if (cell.node() instanceof NodeSpec.Missing missing) {
                     skip(cell, missing);
                 } else {

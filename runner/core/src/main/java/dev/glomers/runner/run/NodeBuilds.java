@@ -7,12 +7,21 @@ import dev.glomers.bench.process.program.ProgramFile;
 import dev.glomers.runner.archive.ArchiveException;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.ProgramFates;
 import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.experiment.Challenges;
+import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.NodeSetup;
 import dev.glomers.runner.experiment.NodeSetup.NodeBuild;
 import dev.glomers.runner.experiment.NodeSpec;
-import dev.glomers.runner.experiment.discovery.NoNode;
-import dev.glomers.runner.experiment.discovery.NodeFiles;
+import dev.glomers.runner.programs.build.BuildLog;
+import dev.glomers.runner.programs.build.BuildSteps;
+import dev.glomers.runner.programs.build.ScriptOutput;
+import dev.glomers.runner.programs.choice.Candidates;
+import dev.glomers.runner.programs.choice.Choice;
+import dev.glomers.runner.programs.choice.NoNode;
+import dev.glomers.runner.programs.choice.Probes;
+import dev.glomers.runner.programs.fate.ProgramFate;
 import dev.glomers.runner.programs.files.UnusableNodeException;
 import dev.glomers.runner.programs.jvm.Jar;
 import dev.glomers.runner.programs.project.BuildFailedException;
@@ -47,6 +56,10 @@ public final class NodeBuilds implements AutoCloseable {
     /** The programs that are known to be up to date. */
     private final Set<Path> current = new TreeSet<>();
 
+    private final Map<SharedBuild, List<ProgramFate>> fates = new LinkedHashMap<>();
+    /** Whether this command has moved from macOS into a container, while its builds still run outside. */
+    private final boolean isInContainer = HostCommands.sharedDirectory().isPresent();
+
     private @Nullable Path scratch;
 
     /** For builds that belong to no run. The directory gets their logs, and the listener throws if one fails. */
@@ -77,11 +90,11 @@ public final class NodeBuilds implements AutoCloseable {
      *
      * @param script what has {@linkplain #runHere already run}, or {@link NodeBuild#AUTO}
      */
-    public Optional<NodeFiles> programsAt(Path named, String script)
+    public Optional<Candidates> programsAt(Path named, String script)
             throws InterruptedException, UnusableNodeException {
-        Optional<NodeFiles> files =
+        Optional<Candidates> files =
                 stepsHere(script, Collections.emptySortedMap()).programsAt(named);
-        files.ifPresent(found -> current.addAll(found.nodes()));
+        files.ifPresent(found -> current.addAll(found.startable()));
         return files;
     }
 
@@ -90,8 +103,7 @@ public final class NodeBuilds implements AutoCloseable {
         Path program =
                 node.directory().orElse(node.namedIn()).resolve(node.program()).normalize();
         if (Projects.rootOf(program).isPresent() && !current.contains(program)) {
-            Optional<NodeFiles> unused =
-                    stepsHere(NodeBuild.AUTO, node.environment()).programsAt(program);
+            stepsHere(NodeBuild.AUTO, node.environment()).renew(program);
         }
     }
 
@@ -100,49 +112,136 @@ public final class NodeBuilds implements AutoCloseable {
                 NodeSetup.UNNAMED, Path.of("").toAbsolutePath(), environment, Optional.of(NodeBuild.of(script))));
     }
 
-    /** Returns the cells with the built nodes. If a build fails, the node is {@link NodeSpec.Missing}. */
+    /**
+     * Returns the cells with the built nodes. If a build fails, the node is {@link NodeSpec.Missing}.
+     *
+     * @throws UserError if a program is broken, and none of the cells would show that
+     */
     public List<Cell> ready(List<Cell> cells) throws InterruptedException {
-        Map<Cell, NodeSpec> built = new LinkedHashMap<>();
-        SortedMap<String, String> facts = new TreeMap<>();
-        for (NodeSetup setup : NodeSetup.toBuild(cells)) {
-            NodeBuild build = setup.build().orElseThrow();
-            built.putAll(build(
-                    setup,
-                    cells.stream()
-                            .filter(cell -> cell.node() instanceof NodeSpec.Command command
-                                    && command.workplace().equals(Optional.of(setup)))
-                            .toList()));
-            build.revision().ifPresent(revision -> facts.put("node " + setup.node() + "-commit", revision.commit()));
-        }
-        if (built.isEmpty()) {
+        return ready(cells, ProgramFates::requireTestsForBroken);
+    }
+
+    /** @param found gets the fates of the programs in the nodes' directories */
+    public List<Cell> ready(List<Cell> cells, Consumer<ProgramFates> found) throws InterruptedException {
+        List<SharedBuild> builds = SharedBuild.of(cells);
+        if (builds.isEmpty()) {
             return cells;
         }
+        fates.clear();
+        for (SharedBuild build : builds) {
+            build(build, false);
+        }
+        keepApart(builds.stream().filter(SharedBuild::writesAnywhere).toList());
+        Map<Cell, NodeSpec> built = new LinkedHashMap<>();
+        builds.forEach(build -> built.putAll(build.nodes()));
         List<Cell> ready = cells.stream()
                 .map(cell -> cell.with(built.getOrDefault(cell, cell.node())))
                 .toList();
         List<Cell> changed = new ArrayList<>(ready);
         changed.removeAll(cells);
-        Provenance.ofNodes(changed, true).forEach(facts::putIfAbsent);
+        SortedMap<String, String> facts = Provenance.ofNodes(changed, true);
+        for (NodeSetup setup : NodeSetup.toBuild(cells)) {
+            setup.build()
+                    .flatMap(NodeBuild::revision)
+                    .ifPresent(revision -> facts.put("node " + setup.node() + "-commit", revision.commit()));
+        }
         provenance.accept(facts);
+        found.accept(
+                new ProgramFates(fates.values().stream().flatMap(List::stream).toList()));
         return ready;
     }
 
-    /** Builds one node, and returns what each of its cells runs. */
-    private Map<Cell, NodeSpec> build(NodeSetup setup, List<Cell> cells) throws InterruptedException {
+    /** If a script has overwritten the node of another one, those of that directory run again, and each node runs in a copy. */
+    private void keepApart(List<SharedBuild> scripts) throws InterruptedException {
+        if (scripts.size() < 2) {
+            return;
+        }
+        for (List<SharedBuild> neighbors :
+                CellGroup.by(scripts, build -> build.setup().folder()).values()) {
+            if (neighbors.stream().anyMatch(build -> build.overwritten().isPresent())) {
+                for (SharedBuild build : neighbors) {
+                    build(build, true);
+                }
+            }
+        }
+        for (SharedBuild build : scripts) {
+            String node = build.setup().node();
+            if (scripts.subList(0, scripts.indexOf(build)).stream().anyMatch(build::hasSameFilesAs)) {
+                events.accept(
+                        new RunEvent.BuildSkipped(
+                                node,
+                                "Warning: the build of " + node
+                                        + " has left the files of an earlier build as they were. If they should differ, let it clean first, as make -B does."));
+            }
+            build.overwritten()
+                    .ifPresent(file -> build.nodes()
+                            .replaceAll(
+                                    (cell, unused) -> notBuilt(node + " was built, but another build has overwritten "
+                                            + file + ". Let each build write a file of its own.")));
+        }
+    }
+
+    private void build(SharedBuild build, boolean needsCopy) throws InterruptedException {
+        NodeSetup setup = build.setup();
         BuildSteps steps = steps(setup);
-        Map<Cell, NodeSpec> nodes = new LinkedHashMap<>();
+        build.nodes().clear();
+        fates.remove(build);
         try {
-            NodeSetup built = setup.builtIn(runScript(setup, steps));
+            Path built = runScript(setup, steps);
+            Path folder = needsCopy
+                    ? ScriptOutput.keep(
+                            setup.request(isInContainer),
+                            directory.toAbsolutePath().normalize())
+                    : built;
             for (List<Cell> same : CellGroup.by(
-                            cells, cell -> commandIn(built, cell).program())
+                            build.cells(),
+                            cell -> List.of(
+                                    entryOf(cell), commandIn(folder, cell).program()))
                     .values()) {
-                nodes.putAll(nodesOf(same, built, steps));
+                findNodes(build, same, folder, steps);
             }
         } catch (BuildFailedException e) {
-            NodeSpec missing = notBuilt(setup.node() + " was not built: " + e.getMessage() + ". " + logHint(setup));
-            cells.forEach(cell -> nodes.putIfAbsent(cell, missing));
+            build.cells().forEach(cell -> build.nodes().put(cell, notBuilt(setup, e)));
+        } catch (IOException e) {
+            throw ArchiveException.notWritten(setup.folder(), e);
         }
-        return nodes;
+        build.noteFiles();
+    }
+
+    /** On macOS, builds the projects' programs again for the containers of the engine. Probes need them for macOS. */
+    List<Cell> forContainers(List<Cell> cells) throws InterruptedException {
+        Map<List<Object>, NodeSpec> nodes = new LinkedHashMap<>();
+        List<Cell> ready = new ArrayList<>();
+        for (Cell cell : cells) {
+            List<Object> key = List.of(cell.node(), NodeSetup.variablesOf(cell));
+            if (!nodes.containsKey(key)
+                    && cell.node() instanceof NodeSpec.Command command
+                    && Projects.rootOf(command.program()).isPresent()) {
+                nodes.put(key, forContainer(command, NodeSetup.variablesOf(cell)));
+            }
+            ready.add(cell.with(nodes.getOrDefault(key, cell.node())));
+        }
+        return ready;
+    }
+
+    private NodeSpec forContainer(NodeSpec.Command command, SortedMap<String, String> variables)
+            throws InterruptedException {
+        Path root = Projects.rootOf(command.program()).orElseThrow();
+        NodeSetup setup = command.workplace()
+                .orElse(new NodeSetup(NodeSetup.UNNAMED, root, new TreeMap<>(), Optional.empty()))
+                .with(root, Optional.of(NodeBuild.of(NodeBuild.AUTO)))
+                .withBuildVariables(variables);
+        try {
+            return steps(setup, true).programsAt(command.program()).stream()
+                    .flatMap(found -> found.possibleNodes().stream())
+                    .map(program -> program.canStart()
+                            ? command.running(program)
+                            : notBuilt(command.label() + " is broken. " + program.remark()))
+                    .findFirst()
+                    .orElse(command);
+        } catch (BuildFailedException | UnusableNodeException e) {
+            return notBuilt(setup, e);
+        }
     }
 
     /** Returns the directory in which the node now is. */
@@ -158,41 +257,61 @@ public final class NodeBuilds implements AutoCloseable {
             for (int number = 2; Files.exists(tree); number++) {
                 tree = tree.resolveSibling(fileName(setup) + "-" + number);
             }
-            return steps.runScriptAt(revision.get(), Files.createDirectory(tree));
+            Path folder = revision.get().directoryIn(Files.createDirectory(tree), setup.folder());
+            steps.runScriptAt(
+                    setup.build().orElseThrow().describe(),
+                    revision.get().folder(),
+                    revision.get().commit(),
+                    tree,
+                    folder);
+            return folder;
         } catch (IOException e) {
             throw ArchiveException.notWritten(directory.resolve(log(setup)), e);
         }
     }
 
-    /** @param cells those whose command begins with the same word */
-    private Map<Cell, NodeSpec> nodesOf(List<Cell> cells, NodeSetup built, BuildSteps steps)
+    /** @param cells those of one entry whose command begins with the same word */
+    private void findNodes(SharedBuild build, List<Cell> cells, Path folder, BuildSteps steps)
             throws InterruptedException {
-        Map<Cell, NodeSpec> nodes = new LinkedHashMap<>();
-        Path named = commandIn(built, cells.get(0)).program();
+        NodeSetup setup = build.setup();
+        Path named = commandIn(folder, cells.get(0)).program();
         try {
-            Optional<NodeFiles> files = named.isAbsolute() ? steps.programsAt(named) : Optional.empty();
-            if (files.isPresent()) {
-                if (files.get().nodes().isEmpty()) {
-                    throw NoNode.inDirectory(named);
-                }
-                current.addAll(files.get().nodes());
-                BuiltPrograms programs = stopSwitch.get(() -> new BuiltPrograms(named, files.get(), cells));
-                cells.forEach(cell -> nodes.put(cell, programs.nodeOf(cell, commandIn(built, cell))));
-            } else {
+            Optional<Candidates> found = named.isAbsolute() ? steps.programsAt(named) : Optional.empty();
+            if (found.isEmpty()) {
                 for (Cell cell : cells) {
-                    NodeSpec.Command command = commandIn(built, cell);
-                    nodes.put(cell, Jar.isAt(named) ? command.running(new Jar(named)) : checked(command, built));
+                    NodeSpec.Command command = commandIn(folder, cell);
+                    build.nodes()
+                            .put(cell, Jar.isAt(named) ? command.running(new Jar(named)) : checked(command, setup));
                 }
+                return;
             }
-        } catch (UnusableNodeException e) {
-            cells.forEach(cell -> nodes.put(cell, notBuilt(built.node() + " was not built: " + e.getMessage() + ".")));
+            if (found.get().possibleNodes().isEmpty()) {
+                throw NoNode.inDirectory(named);
+            }
+            current.addAll(found.get().startable());
+            SortedMap<String, String> variables = NodeSetup.variablesOf(cells.get(0));
+            setup.environment().forEach(variables::putIfAbsent);
+            Probes probes = new Probes(variables, Optional.of(folder));
+            Choice choice = stopSwitch
+                    .get(() -> Choice.ofAll(found.get(), Challenges.of(cells), probes))
+                    .narrowed();
+            fates.computeIfAbsent(build, key -> new ArrayList<>()).addAll(choice.fates(entryOf(cells.get(0)), folder));
+            cells.forEach(cell ->
+                    build.nodes().put(cell, new BuiltPrograms(choice).nodeOf(cell, commandIn(folder, cell))));
+        } catch (BuildFailedException | UnusableNodeException e) {
+            cells.forEach(cell -> build.nodes().put(cell, notBuilt(setup, e)));
         }
-        return nodes;
     }
 
-    private static NodeSpec.Command commandIn(NodeSetup built, Cell cell) {
+    /** The cell's entry of the experiment's {@code nodes}; empty without that key. */
+    private static String entryOf(Cell cell) {
+        return cell.parameters().getOrDefault(Experiment.NODE, "");
+    }
+
+    private static NodeSpec.Command commandIn(Path folder, Cell cell) {
         NodeSpec.Command planned = (NodeSpec.Command) cell.node();
-        return new NodeSpec.Command(planned.executable(), planned.arguments(), Optional.of(built));
+        return new NodeSpec.Command(
+                planned.executable(), planned.arguments(), planned.workplace().map(setup -> setup.builtIn(folder)));
     }
 
     private static NodeSpec checked(NodeSpec.Command command, NodeSetup setup) {
@@ -208,9 +327,21 @@ public final class NodeBuilds implements AutoCloseable {
         return new NodeSpec.Missing(CellStatus.NOT_BUILT, why);
     }
 
+    private static NodeSpec notBuilt(NodeSetup setup, Exception cause) {
+        String hint = cause instanceof BuildFailedException ? " " + logHint(setup) : "";
+        return notBuilt(setup.node() + " was not built: " + cause.getMessage() + "." + hint);
+    }
+
     private BuildSteps steps(NodeSetup setup) {
+        return steps(setup, isInContainer);
+    }
+
+    private BuildSteps steps(NodeSetup setup, boolean isForContainer) {
+        Path log = directory.resolve(log(setup));
         return new BuildSteps(
-                setup, logs.computeIfAbsent(directory.resolve(log(setup)), BuildLog::new), stopSwitch, events);
+                setup.request(isForContainer),
+                logs.computeIfAbsent(log, BuildLog::new),
+                new BuildEvents(setup.node(), log, stopSwitch, events));
     }
 
     private static String fileName(NodeSetup setup) {

@@ -16,6 +16,7 @@ import dev.glomers.runner.experiment.Expectation;
 import dev.glomers.runner.experiment.NodeSetup;
 import dev.glomers.runner.experiment.NodeSetup.NodeBuild;
 import dev.glomers.runner.experiment.NodeSpec;
+import dev.glomers.runner.programs.build.BuildLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

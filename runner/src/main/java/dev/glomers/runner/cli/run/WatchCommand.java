@@ -13,6 +13,7 @@ import dev.glomers.runner.cli.selection.NodeOption;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.NodeSpec;
+import dev.glomers.runner.experiment.OwnNodes;
 import dev.glomers.runner.programs.jvm.Jar;
 import dev.glomers.runner.programs.project.Project;
 import dev.glomers.runner.programs.project.Projects;
@@ -24,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -93,7 +93,11 @@ public final class WatchCommand extends ArchiveCommand {
         ExperimentArgument.warn(read, this);
         NodeOption node = new NodeOption(nodes, build);
         SourceFiles files = build.isEmpty()
-                ? files(cells(read, node, NodeDirectory.printer(terminal())).cells(), node.named(read))
+                ? files(
+                        cells(node.choose(read, selection, NodeDirectory.printer(terminal()))
+                                        .own())
+                                .cells(),
+                        node.named(read))
                 : SourceFiles.in(Path.of(""), skipped());
         WatchScreen screen = new WatchScreen(terminal(), String.join(" ", nodes));
         WatchLoop loop = new WatchLoop(builds -> plan(node, builds, screen), files, archive.open(), screen);
@@ -113,7 +117,7 @@ public final class WatchCommand extends ArchiveCommand {
     private NewRun plan(NodeOption node, NodeBuilds builds, WatchScreen screen) {
         node.buildWith(builds);
         Experiment read = ExperimentArgument.read(experiment);
-        Experiment own = cells(read, node, line -> {});
+        Experiment own = cells(node.in(read, selection, line -> {}));
         if (node.named(read).stream().anyMatch(named -> Files.isDirectory(named.executable()))) {
             screen.programs(own.cells(), selection.beforeReplacement(read));
         }
@@ -127,8 +131,8 @@ public final class WatchCommand extends ArchiveCommand {
         return new NewRun(own, null, same, seed, "", argv);
     }
 
-    private Experiment cells(Experiment read, NodeOption node, Consumer<String> out) {
-        Experiment own = node.in(read, selection, out).experiment();
+    private Experiment cells(OwnNodes withNodes) {
+        Experiment own = withNodes.experiment();
         return own.only(selection.of(own).stream()
                 .map(cell -> isQuick ? cell.quick() : cell)
                 .toList());
@@ -138,8 +142,16 @@ public final class WatchCommand extends ArchiveCommand {
     private SourceFiles files(List<Cell> cells, List<NodeSpec.Command> named) {
         Set<Path> directories = new TreeSet<>();
         Set<Path> binaries = new TreeSet<>();
+        // A program without a test can still fail a round, so all of a directory is watched.
+        named.stream()
+                .map(NodeSpec.Command::executable)
+                .filter(Files::isDirectory)
+                .filter(path -> Projects.at(path).isEmpty())
+                .forEach(directories::add);
         for (NodeSpec node : cells.stream().map(Cell::node).distinct().toList()) {
-            NodeSpec.Command command = (NodeSpec.Command) node;
+            if (!(node instanceof NodeSpec.Command command)) {
+                continue;
+            }
             Path program = command.program();
             List<Project> projects = Projects.at(program);
             if (!projects.isEmpty()) {

@@ -8,7 +8,8 @@ import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;
 import dev.glomers.runner.cli.summary.RunScreen;
 import dev.glomers.runner.experiment.Cell;
-import dev.glomers.runner.experiment.discovery.Challenge;
+import dev.glomers.runner.experiment.Challenges;
+import dev.glomers.runner.programs.choice.Challenge;
 import dev.glomers.runner.run.RunEvent;
 import dev.glomers.runner.run.RunEvent.CellEnded;
 import dev.glomers.runner.run.SourceFiles;
@@ -109,8 +110,8 @@ final class WatchScreen {
     /** Remembers the picked challenges for which a directory has no program. */
     synchronized void programs(List<Cell> tested, List<Cell> picked) {
         List<String> without = new ArrayList<>(
-                Challenge.of(picked).stream().map(Challenge::label).toList());
-        Challenge.of(tested).forEach(challenge -> without.remove(challenge.label()));
+                Challenges.of(picked).stream().map(Challenge::label).toList());
+        Challenges.of(tested).forEach(challenge -> without.remove(challenge.label()));
         skipped = without.isEmpty() ? "" : "No program was found for " + String.join(", ", without) + ". ";
     }
 

@@ -5,15 +5,20 @@ import static dev.glomers.runner.cli.selection.NodeText.error;
 import dev.glomers.bench.cli.common.HelpHeading;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.archive.CellGroup;
+import dev.glomers.runner.archive.ProgramFates;
 import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.experiment.Challenges;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.NodeSetup;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.experiment.OwnNodes;
 import dev.glomers.runner.experiment.OwnNodes.Variant;
-import dev.glomers.runner.experiment.discovery.Challenge;
-import dev.glomers.runner.experiment.discovery.NodeFiles;
-import dev.glomers.runner.experiment.discovery.Probes;
+import dev.glomers.runner.programs.choice.Candidate;
+import dev.glomers.runner.programs.choice.Candidates;
+import dev.glomers.runner.programs.choice.Challenge;
+import dev.glomers.runner.programs.choice.Choice;
+import dev.glomers.runner.programs.choice.Probes;
+import dev.glomers.runner.programs.fate.ProgramFate;
 import dev.glomers.runner.programs.files.UnusableNodeException;
 import dev.glomers.runner.programs.jvm.Jar;
 import dev.glomers.runner.programs.project.Project;
@@ -119,21 +124,28 @@ public final class NodeOption {
     /** A node, or a directory of nodes, with the value of the flag that names it. */
     private record Given(String text, OwnNodes.Replacement node) {}
 
+    /** Like {@link #choose}, for a command that archives no fates. It ends if a broken program would go unnoticed. */
+    public OwnNodes in(Experiment experiment, CellSelection selection, Consumer<String> out) {
+        ChosenNodes chosen = choose(experiment, selection, out);
+        chosen.fates().requireTestsForBroken();
+        return chosen.own();
+    }
+
     /**
      * The experiment with the user's nodes.
      *
      * @param selection the cells for which a directory is searched
      * @param out takes lines about what is found in a directory
      */
-    public OwnNodes in(Experiment experiment, CellSelection selection, Consumer<String> out) {
+    public ChosenNodes choose(Experiment experiment, CellSelection selection, Consumer<String> out) {
         if (nodes.isEmpty()) {
-            return new OwnNodes(experiment, List.of());
+            return new ChosenNodes(new OwnNodes(experiment, List.of()), new ProgramFates(List.of()), Optional.empty());
         }
         List<Given> given = given(experiment);
         List<OwnNodes.Replacement> all = given.stream().map(Given::node).toList();
         Function<Cell, Optional<OwnNodes.Replacement>> named = cell -> OwnNodes.forCell(cell, all);
         List<Cell> picked = selection.beforeReplacement(experiment);
-        Map<String, List<Variant>> found = new HashMap<>();
+        Found found = new Found(new HashMap<>(), new ArrayList<>(), new KeptChoice(build));
         for (List<Given> ofFlag : CellGroup.by(given, Given::text).values()) {
             List<OwnNodes.Replacement> its = ofFlag.stream().map(Given::node).toList();
             List<Cell> covered = experiment.cells().stream()
@@ -142,46 +154,71 @@ public final class NodeOption {
             List<Cell> wanted = picked.stream()
                     .filter(cell -> named.apply(cell).filter(its::contains).isPresent())
                     .toList();
-            found.putAll(nodesOf(ofFlag.get(0), covered, wanted, experiment, out));
+            addNodes(ofFlag.get(0), covered, wanted, experiment, out, found);
         }
         // A directory has already said which of its challenges have no program.
         List<Cell> cells = experiment.cells().stream()
-                .filter(cell -> named.apply(cell).isEmpty() || found.containsKey(cell.id()))
+                .filter(cell -> named.apply(cell).isEmpty() || found.byCell().containsKey(cell.id()))
                 .toList();
         // The question heads the report and the files for CI, whose readers do not see that.
         List<Cell> skipped =
                 picked.stream().filter(cell -> !cells.contains(cell)).toList();
         String challenges = String.join(
-                ", ", Challenge.of(skipped).stream().map(Challenge::label).toList());
+                ", ", Challenges.of(skipped).stream().map(Challenge::label).toList());
         String question = experiment.question() + (skipped.isEmpty() ? "" : " (no program for " + challenges + ")");
-        return OwnNodes.in(
-                experiment.with(experiment.name(), question, cells), cell -> found.getOrDefault(cell.id(), List.of()));
+        OwnNodes own = OwnNodes.in(
+                experiment.with(experiment.name(), question, cells),
+                cell -> found.byCell().getOrDefault(cell.id(), List.of()));
+        return new ChosenNodes(
+                own,
+                new ProgramFates(found.fates()),
+                found.kept().text().filter(text -> !found.fates().isEmpty()));
     }
 
+    /** What the flags have given so far. The nodes are listed by the ids of their cells. */
+    private record Found(Map<String, List<Variant>> byCell, List<ProgramFate> fates, KeptChoice kept) {}
+
     /**
-     * The nodes that one flag gives to the cells that it covers, by their ids.
+     * Adds the nodes that one flag gives to the cells that it covers.
      *
      * @param wanted the cells that will run; nothing is built or started for the others
      */
-    private Map<String, List<Variant>> nodesOf(
-            Given flag, List<Cell> covered, List<Cell> wanted, Experiment experiment, Consumer<String> out) {
+    private void addNodes(
+            Given flag,
+            List<Cell> covered,
+            List<Cell> wanted,
+            Experiment experiment,
+            Consumer<String> out,
+            Found found) {
         NodeSpec.Command named = flag.node().node();
-        Map<String, List<Variant>> found = new HashMap<>();
         if (wanted.isEmpty() && Projects.isIndirect(named.executable())) {
-            return found;
+            return;
         }
-        Optional<NodeDirectory> directory = programsOf(flag.text(), named, out);
-        if (directory.isPresent()
-                && named.arguments().isEmpty()
-                && !directory.get().isOneFile()) {
-            found.putAll(directory.get().assign(named, wanted, experiment.cells()));
-        } else {
-            NodeSpec.Command node = directory.isPresent()
-                    ? directory.get().only(named, Optional.empty())
-                    : runnable(flag.text(), named);
-            covered.forEach(cell -> found.put(cell.id(), Variant.only(node)));
+        NodeDirectory directory = programsOf(flag.text(), named, out).orElse(null);
+        if (directory == null || !named.arguments().isEmpty() || directory.isOneFile()) {
+            NodeSpec.Command node =
+                    directory == null ? runnable(flag.text(), named) : directory.only(named, Optional.empty());
+            covered.forEach(cell -> found.byCell().put(cell.id(), Variant.only(node)));
+            found.kept().add(named, Challenges.of(wanted));
+            return;
         }
-        return found;
+        // A program that another flag gives arguments may do nothing without them.
+        for (NodeSpec.Command other : named(experiment)) {
+            if (!other.arguments().isEmpty()) {
+                directory.candidates().remove(other.executable());
+            }
+        }
+        Choice choice = directory.assign(wanted, experiment.cells());
+        for (Cell cell : covered) {
+            List<Candidate> programs = choice.of(Challenges.of(cell));
+            if (!programs.isEmpty()) {
+                found.byCell().put(cell.id(), directory.variants(named, programs));
+                programs.forEach(program -> found.kept().add(named.running(program), List.of(Challenges.of(cell))));
+            }
+        }
+        found.fates()
+                .addAll(choice.fates(
+                        "", nodes.size() == 1 ? choice.directory() : Path.of("").toAbsolutePath()));
     }
 
     /** The programs of a directory, or of a project that is built now. Empty for any other node. */
@@ -191,9 +228,9 @@ public final class NodeOption {
             return Optional.empty();
         }
         try {
-            Optional<NodeFiles> files;
+            Optional<Candidates> files;
             if (builds == null) {
-                files = Files.isDirectory(path) ? Optional.of(NodeFiles.in(path)) : Optional.empty();
+                files = Files.isDirectory(path) ? Optional.of(Candidates.at(path)) : Optional.empty();
             } else {
                 files = builds.programsAt(path, script());
             }
@@ -286,7 +323,7 @@ public final class NodeOption {
 
     /** The challenges whose workload a program's path names: {@code 3} for {@code ./broadcast}. */
     private static Optional<String> likelyChallenge(String path, Experiment experiment) {
-        return Challenge.of(experiment.cells()).stream()
+        return Challenges.of(experiment.cells()).stream()
                 .filter(challenge -> !challenge.id().isEmpty())
                 .filter(challenge -> path.substring(path.lastIndexOf('/') + 1).contains(challenge.workload()))
                 .map(challenge -> challenge.number().isEmpty() ? challenge.id() : challenge.number())

@@ -30,7 +30,7 @@ public record StartScript(Path file) {
     /**
      * @param classPath jars, and directories of classes. The program's own come first
      * @param leftOut the files of these directories that must not run
-     * @param toolchain the {@code java} to prefer. A container lacks it, and takes its own
+     * @param toolchain the {@code java} to prefer. A machine that lacks it takes its own
      */
     public void write(
             MainClass main, List<String> options, List<Path> classPath, Set<Path> leftOut, Optional<Path> toolchain)

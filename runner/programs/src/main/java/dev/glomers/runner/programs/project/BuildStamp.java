@@ -57,7 +57,7 @@ final class BuildStamp {
                         project.launcher(),
                         project.isCompiled(),
                         JavaCommand.executable().toRealPath(),
-                        project.environment(),
+                        project.settings().environment(),
                         inherited)
                 .toString();
         this.mayReadOutside = buildFileMentions(root, "../");

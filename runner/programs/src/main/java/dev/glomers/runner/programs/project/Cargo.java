@@ -174,7 +174,8 @@ final class Cargo implements BuildTool {
                             project.file(target.name()),
                             Files.readAllBytes(
                                     Path.of(message.path("executable").asString())));
-                    products.add(new Product(target.name(), target.isSecondary()));
+                    Path source = Path.of(target.listed().path("src_path").asString(""));
+                    products.add(new Product(target.name(), target.isSecondary(), Projects.namesResponse(source)));
                 }
             }
         }

@@ -20,7 +20,7 @@ record EffectivePom(Element pom, Project project) {
             "> build > plugins > plugin:has(> artifactId:contains(maven-compiler-plugin)) ";
 
     static List<EffectivePom> allOf(Project project, Project.Shell shell) throws IOException, InterruptedException {
-        Path file = project.file("effective-pom.xml");
+        Path file = project.scratch("effective-pom.xml");
         try {
             shell.run(project.launcher() + " -B -q help:effective-pom -Doutput="
                     + project.root().relativize(file));

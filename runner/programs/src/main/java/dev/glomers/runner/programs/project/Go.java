@@ -1,6 +1,9 @@
 package dev.glomers.runner.programs.project;
 
+import dev.glomers.bench.process.tracer.Handover;
+import dev.glomers.bench.process.tracer.LinuxContainer;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,17 +47,26 @@ final class Go implements BuildTool {
         for (JsonNode listed : packages(project, shell)) {
             for (MainPackage main : programsOf(listed, project)) {
                 if (project.wants(main.name(), main.directory())) {
-                    List<String> words = new ArrayList<>(List.of("build", "-o", Project.PROGRAMS + "/" + main.name()));
+                    Path output = project.root().relativize(project.file(main.name()));
+                    List<String> words = new ArrayList<>(List.of("build", "-o", output.toString()));
                     main.sources()
                             .forEach(source -> words.add("./" + project.root().relativize(source)));
                     try {
-                        shell.run(project.command(words));
-                        products.add(new Product(main.name(), false));
+                        shell.run(command(project, words));
+                        products.add(new Product(
+                                main.name(),
+                                false,
+                                Projects.namesResponse(main.sources().get(0))));
                     } catch (BuildFailedException e) {
                         project.leaveOutProgram(shell, main.name(), e);
                     }
                 }
             }
+        }
+        Path mark = project.file(Handover.PORTABLE_MARK);
+        if (LinuxContainer.isNeeded() && !Files.isSymbolicLink(mark)) {
+            Files.createSymbolicLink(
+                    mark, project.output().relativize(project.root().resolve(MODULE_FILE)));
         }
         return products;
     }
@@ -62,11 +74,35 @@ final class Go implements BuildTool {
     /** Names each directory, because {@code ./...} leaves out those in which all files have build tags. */
     private List<JsonNode> packages(Project project, Project.Shell shell) throws IOException, InterruptedException {
         List<String> words = new ArrayList<>(List.of("list", "-e", "-find", "-json"));
+        List<String> ignored = ignored(project, shell);
         sourcesBelow(project.root())
                 .map(file -> "./" + project.root().relativize(file.resolveSibling("")))
                 .distinct()
+                .filter(directory -> ignored.stream().noneMatch((directory + "/")::contains))
                 .forEach(words::add);
-        return project.ask(shell, project.command(words));
+        return project.ask(shell, command(project, words));
+    }
+
+    /**
+     * The directories that go.mod ignores, which Go leaves out only of patterns. They have the form {@code ./drafts/} below
+     * the root, and {@code /drafts/} at any depth.
+     */
+    private static List<String> ignored(Project project, Project.Shell shell) throws IOException, InterruptedException {
+        if (!SourceTree.text(project.root().resolve(MODULE_FILE)).contains("ignore")) {
+            return List.of();
+        }
+        return project.ask(shell, project.command(List.of("mod", "edit", "-json"))).stream()
+                .flatMap(module -> module.path("Ignore").valueStream())
+                .map(entry -> entry.path("Path").asString(""))
+                .map(path -> ((path.startsWith("./") ? "" : "/") + path + "/").replace("//", "/"))
+                .toList();
+    }
+
+    /** The system also decides which files belong to a package. */
+    private static String command(Project project, List<String> words) {
+        String processor = "aarch64".equals(System.getProperty("os.arch")) ? "arm64" : "amd64";
+        String target = "GOOS=linux GOARCH=" + processor + " CGO_ENABLED=0 ";
+        return (project.settings().isForContainer() ? target : "") + project.command(words);
     }
 
     private Stream<Path> sourcesBelow(Path directory) {

@@ -71,10 +71,10 @@ final class Gradle implements JvmTool {
     /** A daemon is of no use, because no process outlives its build. */
     @Override
     public Compiled compile(Project project, Project.Shell shell) throws IOException, InterruptedException {
-        Path models = project.file(MODELS);
+        Path models = project.scratch(MODELS);
         TemporaryDirectory.delete(models);
         try (InputStream script = Gradle.class.getResourceAsStream(INIT_SCRIPT)) {
-            Files.write(project.file(INIT_SCRIPT), script.readAllBytes());
+            Files.write(project.scratch(INIT_SCRIPT), script.readAllBytes());
         }
         String tasks = project.isCompiled() ? "glomersModel" : "assemble glomersBuilt glomersModel";
         Optional<Jdk> jdk = wrapper(project.root())
@@ -108,7 +108,7 @@ final class Gradle implements JvmTool {
     }
 
     private static List<JvmModule> modules(Project project, Predicate<Path> which) {
-        return SourceTree.children(project.file(MODELS)).stream()
+        return SourceTree.children(project.scratch(MODELS)).stream()
                 .filter(Files::isRegularFile)
                 .filter(which)
                 .map(file -> module(JsonMapper.shared().readTree(file), project))

@@ -76,7 +76,7 @@ final class JvmProducts {
                 }
             }
         }
-        StartScript.removeUnusedJars(project.root().resolve(Project.PROGRAMS));
+        StartScript.removeUnusedJars(project.output());
         return products;
     }
 
@@ -98,7 +98,9 @@ final class JvmProducts {
             if (project.wants(name, origin)) {
                 Optional<Path> java = module.java()
                         .or(() -> Jdk.insteadOfDefault(main.release(), usesPreview)
-                                .map(Jdk::java));
+                                .map(Jdk::java))
+                        // A container sees the JDKs in the home directory, but cannot run them.
+                        .filter(any -> !project.settings().isForContainer());
                 MainClass started = new MainClass(main.name(), main.release(), usesPreview);
                 new StartScript(project.file(name))
                         .write(started, module.javaOptions(), classPath(module, code), deleted, java);

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
 import org.jsoup.parser.Parser;
 
 /** Packages a project without running its tests. Maven's plugins report its effective POM and its class paths. */
@@ -43,9 +44,14 @@ final class Maven implements JvmTool {
     }
 
     private static boolean lists(Path parent, Path module) {
-        return Jsoup.parse(SourceTree.text(parent.resolve(POM)), Parser.xmlParser())
-                .select("modules > module, subprojects > subproject")
-                .stream()
+        Document pom = Jsoup.parse(SourceTree.text(parent.resolve(POM)), Parser.xmlParser());
+        if (pom.select("modules, subprojects").isEmpty()) {
+            // Without a list, a model of Maven 4 has all projects directly below it.
+            return parent.equals(module.getParent())
+                    && pom.select("project > packaging").text().equals("pom")
+                    && pom.select("project > modelVersion").text().matches("4\\.[1-9].*");
+        }
+        return pom.select("modules > module, subprojects > subproject").stream()
                 .flatMap(listed -> CommandReader.path(parent, listed.text()).stream())
                 .anyMatch(path -> path.equals(module) || path.equals(module.resolve(POM)));
     }

@@ -18,15 +18,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A project of Maven, Gradle, Go or Cargo. Its build ends with one executable for each program in the directory
+ * A project of Maven, Gradle, Go or Cargo. Its build ends with one executable for each program below the directory
  * {@link #PROGRAMS}, so the rest of Glomers needs to know neither tools nor class paths.
  *
  * @param root the directory in which the tool runs
  * @param named what the user wants of the project: a directory, a jar, or one of its executables
- * @param isCompiled whether the user's own command has compiled it, so that only its class path is missing
- * @param environment the further variables of the build
+ * @param output the directory of its executables, which no build with other settings uses
  */
-public record Project(BuildTool tool, Path root, Path named, boolean isCompiled, Map<String, String> environment) {
+public record Project(BuildTool tool, Path root, Path named, BuildSettings settings, Path output) {
     public static final String PROGRAMS = ".glomers";
 
     /** Marks programs that the user's own command has compiled, which the tool's usual build might not repeat. */
@@ -42,19 +41,37 @@ public record Project(BuildTool tool, Path root, Path named, boolean isCompiled,
         }
     }
 
-    public Project with(Map<String, String> variables) {
-        return new Project(tool, root, named, isCompiled, variables);
+    /** Empty if the user's own script makes executables, which need nothing more. */
+    public Optional<Project> with(BuildSettings others) {
+        return Optional.of(new Project(tool, root, named, others, others.directoryIn(root)))
+                .filter(project -> !project.isCompiled() || tool instanceof JvmTool);
     }
 
-    /** The project after the user's own build. Empty if such a build makes executables, which need nothing more. */
-    public Optional<Project> compiled() {
-        return tool instanceof JvmTool
-                ? Optional.of(new Project(tool, root, named, true, environment))
-                : Optional.empty();
+    /** A build that replaces the named executable where it is, because a stored test has that path. */
+    public Project inPlace() {
+        return new Project(tool, root, named, settings, named.resolveSibling(""));
+    }
+
+    /** Whether the user's own command has compiled it, so that only its class path is missing. */
+    boolean isCompiled() {
+        return !settings.script().isEmpty();
+    }
+
+    /** Says why the container cannot run what the tool has made. The user may have set up a cross compiler. */
+    public Optional<String> whyForeign(Product product) {
+        if (!settings.isForContainer()
+                || !(tool instanceof Cargo)
+                || SourceTree.text(file(product.name())).startsWith("\177ELF")) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                tool.executable() + " has not built it for Linux, which its container needs. Use the simulator with"
+                        + " --clock real, or set build.target and its linker in .cargo/config.toml");
     }
 
     /** The name of the tool, if neither the project nor this machine has it. */
     public Optional<String> missingTool() {
+        Map<String, String> environment = settings.environment();
         SearchPath path = environment.containsKey("PATH") ? new SearchPath(environment.get("PATH")) : SearchPath.ours();
         boolean runsElsewhere = HostCommands.sharedDirectory().isPresent();
         return Optional.of(tool.executable())
@@ -85,11 +102,11 @@ public record Project(BuildTool tool, Path root, Path named, boolean isCompiled,
 
     /** Brings the programs that the user wants up to date, and returns them. */
     public List<Product> build(Shell shell) throws IOException, InterruptedException, UnusableNodeException {
-        Files.createDirectories(root.resolve(PROGRAMS));
-        Files.writeString(file(".gitignore"), "*\n");
+        Files.createDirectories(output);
+        Files.writeString(scratch(".gitignore"), "*\n");
         List<Product> products = tool.build(this, shell);
         SharedFiles.write(productsFile(), JsonMapper.shared().writeValueAsBytes(products));
-        if (isCompiled) {
+        if (isCompiled()) {
             Files.writeString(file(OWN_BUILD_MARK), "");
         } else {
             Files.deleteIfExists(file(OWN_BUILD_MARK));
@@ -113,7 +130,7 @@ public record Project(BuildTool tool, Path root, Path named, boolean isCompiled,
 
     /** A prefix for commands that selects a JDK, unless the user has chosen one or the build runs on another machine. */
     String javaHome(Optional<Jdk> jdk) {
-        if (environment.containsKey("JAVA_HOME")
+        if (settings.environment().containsKey("JAVA_HOME")
                 || HostCommands.sharedDirectory().isPresent()) {
             return "";
         }
@@ -123,7 +140,7 @@ public record Project(BuildTool tool, Path root, Path named, boolean isCompiled,
 
     /** What the last {@link #build} returned, for a location in which the tool can't run. */
     public List<Product> lastBuilt() {
-        if (Projects.rootOf(named).isPresent() && Files.exists(named)) {
+        if (Projects.rootOf(named).isPresent() && Files.exists(file(SourceTree.name(named)))) {
             return List.of(new Product(SourceTree.name(named), false));
         }
         return SourceTree.json(productsFile(), Product[].class).map(List::of).orElse(List.of());
@@ -134,8 +151,13 @@ public record Project(BuildTool tool, Path root, Path named, boolean isCompiled,
         return file(".products/" + DigestUtils.sha256Hex(part) + ".json");
     }
 
-    /** A file in the directory {@link #PROGRAMS}. */
+    /** A file of this build. */
     public Path file(String name) {
+        return output.resolve(name);
+    }
+
+    /** A file that is needed only while the tool runs. */
+    Path scratch(String name) {
         return root.resolve(PROGRAMS).resolve(name);
     }
 
@@ -167,7 +189,7 @@ public record Project(BuildTool tool, Path root, Path named, boolean isCompiled,
 
     /** @param origin the directory of the program's module or package, or its jar */
     boolean wants(String program, Path origin) {
-        return origin.startsWith(named) || named.equals(file(program));
+        return origin.startsWith(named) || Projects.plainPath(named).equals(Projects.plainPath(file(program)));
     }
 
     /** {@code cmd-echo} for the project's {@code cmd/echo}. */

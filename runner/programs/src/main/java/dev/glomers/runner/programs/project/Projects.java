@@ -24,6 +24,8 @@ public final class Projects {
     private static final Pattern PROTOCOL =
             Pattern.compile("(?i)maelstrom|in_?reply_?to|(echo|generate|read|poll|txn)_?ok\\b");
 
+    private static final Pattern RESPONSE = Pattern.compile("(?i)(init|echo|generate|read|poll|txn)_?ok\\b|\"_ok\"");
+
     private Projects() {}
 
     /** Whether the path stands for a program without being that executable itself, or one that a build renews. */
@@ -33,8 +35,16 @@ public final class Projects {
 
     /** The root of the project whose build has made this executable. */
     public static Optional<Path> rootOf(Path program) {
-        Path directory = program.resolveSibling("");
+        Path parent = program.resolveSibling("");
+        Path directory = BuildSettings.isOwnDirectory(parent) ? parent.resolveSibling("") : parent;
         return directory.endsWith(Project.PROGRAMS) ? Optional.of(directory.resolveSibling("")) : Optional.empty();
+    }
+
+    /** The path by which users name a project's program, whatever the settings of its build. Any other path stays. */
+    public static Path plainPath(Path program) {
+        return rootOf(program)
+                .map(root -> root.resolve(Project.PROGRAMS).resolve(SourceTree.name(program)))
+                .orElse(program);
     }
 
     /** The projects in a directory, or the one that makes a jar or an executable, which need not exist yet. */
@@ -62,7 +72,8 @@ public final class Projects {
     }
 
     private static Project project(BuildTool tool, Path module, Path named) {
-        return new Project(tool, tool.root(module), named, false, Map.of());
+        Path root = tool.root(module);
+        return new Project(tool, root, named, BuildSettings.PLAIN, BuildSettings.PLAIN.directoryIn(root));
     }
 
     private static Optional<Project> ofModule(Path directory, Path named) {
@@ -97,6 +108,13 @@ public final class Projects {
 
     static boolean isOwn(Path directory) {
         return !SourceTree.isSkipped(directory) && !directory.endsWith("target");
+    }
+
+    /** @param path the main source file of a program, or the directory of its package */
+    static boolean namesResponse(Path path) {
+        return Stream.concat(Stream.of(path), SourceTree.children(path).stream())
+                .filter(file -> SOURCE.matcher(SourceTree.name(file)).matches())
+                .anyMatch(file -> RESPONSE.matcher(SourceTree.text(file)).find());
     }
 
     /** @param path a source file, or a directory of them */

@@ -30,6 +30,7 @@ public final class SourceTree {
             "deps",
             "incremental",
             "CMakeFiles",
+            "zig-cache",
             "node-logs");
 
     /** Files that mark a directory as a virtual environment, or as a copy of Maelstrom with its demos. */

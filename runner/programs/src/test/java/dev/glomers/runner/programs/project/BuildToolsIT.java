@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,7 +53,7 @@ final class BuildToolsIT {
             }
         });
         assertEquals(List.of(folder.resolve(part)), leftOut);
-        assertEquals(List.of(new Product(remaining, false)), products);
+        assertEquals(List.of(remaining), products.stream().map(Product::name).toList());
         assertFalse(Files.exists(folder.resolve(".glomers/build.json")), "the next run must build again");
     }
 
@@ -124,6 +125,40 @@ final class BuildToolsIT {
 
         assertEquals(List.of("3-a", "5-a", "echo", "my kafka", "tagged-ids"), programsAt(""));
         assertEquals(List.of("5-a"), programsAt("5"));
+    }
+
+    @Test
+    void goBuildsForTheContainerWhateverItsDefaultSystemIs() throws Exception {
+        needs(Need.GO, Need.VIRTUAL_TIME);
+        samples.write("go.mod", "module mine\n\ngo 1.18\n");
+        samples.write("main_linux.go", GO_MAIN);
+        Project project = Projects.at(folder)
+                .get(0)
+                .with(new BuildSettings("", Map.of(), true))
+                .orElseThrow();
+
+        project.build(command -> run("export GOOS=darwin; " + command, folder));
+
+        assertEquals("echo_ok\n", run("./mine", project.output()));
+    }
+
+    /** Go knows the directive since version 1.25, so the test gives that version's answer to any Go. */
+    @Test
+    void theDirectoriesThatGoIgnoresAreNotBuilt() throws Exception {
+        needs(Need.GO);
+        samples.write("go.mod", "module mine\n\ngo 1.18\n// ignore\n");
+        samples.write("answer.json", "{\"Ignore\": [{\"Path\": \"./drafts\"}, {\"Path\": \"old\"}]}");
+        for (String directory : List.of("drafts", "drafts/deep", "cmd/old", "cmd/drafts", "older")) {
+            samples.write(directory + "/main.go", GO_MAIN);
+        }
+
+        List<Product> products = Projects.at(folder)
+                .get(0)
+                .build(command -> run(command.replace("go mod edit -json", "cat answer.json"), folder));
+
+        assertEquals(
+                List.of("cmd-drafts", "older"),
+                products.stream().map(Product::name).toList());
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Isolated("changes user.home")
 final class ProjectsTest {
+    private static final BuildSettings OWN_BUILD = new BuildSettings("make", Map.of(), false);
+
     private final Path folder;
     private final JavaSamples samples;
 
@@ -102,13 +105,16 @@ final class ProjectsTest {
 
         assertEquals(
                 List.of(new Product("Node", false)),
-                project().compiled().orElseThrow().build(maven));
+                project().with(OWN_BUILD).orElseThrow().build(maven));
         assertEquals(
                 Optional.empty(),
                 MainClass.named(
-                        "Deleted", Jar.allIn(folder.resolve(".glomers/lib")).get(0)));
-        Project ofJar =
-                Projects.at(folder.resolve("target/node.jar")).get(0).compiled().orElseThrow();
+                        "Deleted",
+                        Jar.allIn(OWN_BUILD.directoryIn(folder).resolve("lib")).get(0)));
+        Project ofJar = Projects.at(folder.resolve("target/node.jar"))
+                .get(0)
+                .with(OWN_BUILD)
+                .orElseThrow();
         assertThrows(UnusableNodeException.class, () -> ofJar.build(maven));
     }
 
@@ -150,6 +156,56 @@ final class ProjectsTest {
 
         assertEquals(List.of(new Product("Node", false)), products);
         assertEquals(25, exitCodeOfNode());
+    }
+
+    @Test
+    void aContainerNeverStartsTheJdkOfTheMac() throws Exception {
+        samples.write("build.gradle", "");
+        samples.compile("build/classes", "Node", JavaSamples.mainClass("Node", "System.exit(7);"));
+        assertTrue(
+                samples.write(".sdkman/java", "#!/bin/sh\nexit 25\n").toFile().setExecutable(true));
+        Project.Shell gradle = gradle("\"jar\": [], \"java\": [\".sdkman/java\"]");
+        Project forContainer =
+                project().with(new BuildSettings("", Map.of(), true)).orElseThrow();
+
+        forContainer.build(gradle);
+        project().build(gradle);
+
+        assertEquals(
+                7,
+                new ProcessBuilder(forContainer.file("Node").toString()).start().waitFor());
+        assertEquals(25, exitCodeOfNode());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4.1.0, ''", "4.0.0, app"})
+    void onlyMaven4FindsSubprojectsWithoutAList(String model, String root) throws IOException {
+        samples.write(
+                "pom.xml", "<project><modelVersion>" + model + "</modelVersion><packaging>pom</packaging></project>");
+        samples.write("app/pom.xml", "");
+
+        assertEquals(List.of(folder.resolve(root)), rootsAt("app"));
+    }
+
+    @Test
+    void aProgramOfCargoForMacOsIsRefusedForAContainer() throws IOException {
+        samples.write("Cargo.toml", "");
+        Project forContainer =
+                project().with(new BuildSettings("", Map.of(), true)).orElseThrow();
+        samples.write(forContainer.file("mac").toString(), "another format");
+        samples.write(forContainer.file("linux").toString(), "\177ELF");
+
+        assertTrue(forContainer.whyForeign(new Product("mac", false)).isPresent());
+        assertEquals(Optional.empty(), forContainer.whyForeign(new Product("linux", false)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"GOFLAGS, true", "IN_SCRIPT, true", "IN_MAKEFILE, true", "COMPILED_IN, true", "AT_RUNTIME, false"})
+    void onlyAVariableThatABuildReadsNeedsAnotherBuild(String variable, boolean isRead) throws IOException {
+        samples.write("Makefile", "cc -DN=$(IN_MAKEFILE)");
+        samples.write("src/main.rs", "env!(\"COMPILED_IN\"); env::var(\"AT_RUNTIME\");");
+
+        assertEquals(isRead, BuildVariables.isRead(variable, "make $IN_SCRIPT", folder));
     }
 
     @Test

@@ -31,7 +31,8 @@ public final class RevisionTests implements AutoCloseable {
         this.pool = pool;
         this.builds = pool.newBuilds();
         try {
-            builds.ready(planned).forEach(cell -> cells.put(cell.id(), cell));
+            // An old revision may have other broken programs, which say nothing about these tests.
+            builds.ready(planned, fates -> {}).forEach(cell -> cells.put(cell.id(), cell));
         } catch (InterruptedException | RuntimeException e) {
             close();
             throw e;

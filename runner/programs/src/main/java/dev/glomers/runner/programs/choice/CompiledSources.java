@@ -1,4 +1,4 @@
-package dev.glomers.runner.experiment.discovery;
+package dev.glomers.runner.programs.choice;
 
 import dev.glomers.bench.process.program.ProgramFile;
 import java.nio.file.Path;
@@ -12,18 +12,14 @@ public record CompiledSources(List<Path> sources) {
     private static final Pattern JAVASCRIPT = Pattern.compile(".*\\.[cm]?js");
 
     public static CompiledSources in(Path directory) {
-        return among(NodeFiles.list(directory));
-    }
-
-    static CompiledSources among(List<Path> files) {
-        return new CompiledSources(files.stream()
+        return new CompiledSources(Candidates.list(directory).stream()
                 .filter(file -> TYPESCRIPT.matcher(file.toString()).matches()
                         || new ProgramFile(file).source().isPresent())
                 .toList());
     }
 
     /** Whether the program is of a kind that compilers write: a binary, or JavaScript. */
-    boolean mayHaveMade(Path program) {
+    public boolean mayHaveMade(Path program) {
         ProgramFile file = new ProgramFile(program);
         boolean isBinary = file.isProgram() && file.interpreter().isEmpty();
         return !sources.isEmpty()

@@ -1,33 +1,33 @@
-package dev.glomers.runner.experiment.discovery;
+package dev.glomers.runner.programs.choice;
 
 import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.needs.Need;
-import dev.glomers.runner.archive.CellStatus;
-import dev.glomers.runner.experiment.NodeSpec;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A probe that has to be stopped never makes a run skip a challenge. */
 class SlowProbeIT {
-    private static final Challenge ECHO = new Challenge("1", "echo", List.of());
-    private static final Challenge IDS = new Challenge("2", "unique-ids", List.of());
+    private static final Challenge ECHO = Challenge.ofCase("1", "echo");
+    private static final Challenge IDS = Challenge.ofCase("2", "unique-ids");
     private static final List<Challenge> BOTH = List.of(ECHO, IDS);
 
     @TempDir
     private Path directory = Path.of("");
 
     /** The directory has one node, which answers echo, and computes without end when it is asked for an id. */
-    private Assignment withNode(String name) throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"main", "echo-and-ids"})
+    void aProgramWhoseProbeIsStoppedIsTested(String name) throws Exception {
         needs(Need.PYTHON, Need.VIRTUAL_TIME);
         Path file = Files.writeString(directory.resolve(name), """
                 #!/usr/bin/env python3
@@ -44,27 +44,11 @@ class SlowProbeIT {
                     print(json.dumps({'src': request['dest'], 'dest': request['src'], 'body': reply}), flush=True)
                 """);
         assertTrue(file.toFile().setExecutable(true));
-        return new Assignment(directory, NodeFiles.in(directory), BOTH, new Probes(Duration.ofSeconds(3)));
-    }
+        Candidates candidates = Candidates.at(directory);
 
-    @Test
-    void aChallengeThatOnlyTheProbeCouldHaveDecidedFails() throws Exception {
-        Assignment assignment = withNode("main");
+        Choice choice =
+                Choice.among(candidates, BOTH, BOTH, new Probes(Duration.ofSeconds(3), Map.of(), Optional.empty()));
 
-        assertEquals(Map.of(ECHO, List.of(directory.resolve("main")), IDS, List.of()), assignment.choose(BOTH));
-        assertEquals(Optional.empty(), assignment.undecided(ECHO));
-        NodeSpec standIn = assignment.undecided(IDS).orElseThrow();
-        assertEquals(
-                CellStatus.NOT_BUILT,
-                assertInstanceOf(NodeSpec.Missing.class, standIn).status());
-    }
-
-    @Test
-    void aProgramWhoseNameFitsIsTested() throws Exception {
-        Assignment assignment = withNode("echo-and-ids");
-
-        assertEquals(
-                List.of(directory.resolve("echo-and-ids")),
-                assignment.choose(BOTH).get(IDS));
+        assertEquals(BOTH, choice.challengesOf(candidates.all().get(0)));
     }
 }

@@ -1,4 +1,4 @@
-package dev.glomers.runner.experiment.discovery;
+package dev.glomers.runner.programs.choice;
 
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.checkers.text.Plural;
@@ -33,12 +33,13 @@ public final class NoNode {
 
     private NoNode() {}
 
-    public static UnusableNodeException inProjects(List<Project> projects, NodeFiles files) {
+    public static UnusableNodeException inProjects(List<Project> projects, Candidates files) {
         String locations = projects.stream()
                 .limit(MAX_LISTED)
                 .map(Project::searchedLocations)
                 .collect(Collectors.joining(", and "));
-        String others = files.passedOver().stream()
+        String others = files.all().stream()
+                .map(Candidate::file)
                 .limit(MAX_LISTED)
                 .map(Path::toString)
                 .collect(Collectors.joining(", "));
@@ -49,7 +50,7 @@ public final class NoNode {
     }
 
     public static UnusableNodeException inDirectory(Path directory) {
-        List<Path> files = NodeFiles.list(directory);
+        List<Path> files = Candidates.list(directory);
         String fix = fixForTool(files)
                 .orElse(
                         "name the node's executable or command, and add --build COMMAND if a tool such as sbt or CMake makes it");

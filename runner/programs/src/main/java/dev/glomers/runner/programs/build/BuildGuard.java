@@ -1,4 +1,4 @@
-package dev.glomers.runner.run;
+package dev.glomers.runner.programs.build;
 
 import dev.glomers.bench.process.os.ProcessFamily;
 import java.io.IOException;
@@ -13,12 +13,12 @@ final class BuildGuard implements AutoCloseable {
     private final Thread hook;
     private Optional<Process> watchdog = Optional.empty();
 
-    BuildGuard(ProcessFamily build, StopSwitch stopSwitch) {
+    BuildGuard(ProcessFamily build, BuildOwner owner) {
         this.build = build;
         this.hook = new Thread(
                 () -> {
                     // This comes first, so that the build counts as interrupted, and not as failed.
-                    stopSwitch.stop();
+                    owner.stop();
                     build.end();
                 },
                 "end the build");

@@ -1,16 +1,13 @@
-package dev.glomers.runner.experiment.discovery;
+package dev.glomers.runner.programs.choice;
 
 import dev.glomers.bench.process.program.ProgramFile;
 import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.runner.experiment.NodeSetup;
-import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.programs.files.InterpreterCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -53,20 +50,9 @@ public record ScriptCommand(Path interpreter, List<String> options, Optional<Pyt
         }
     }
 
-    /** @param direct the command that would start the script by itself */
-    NodeSpec.Command inPlaceOf(NodeSpec.Command direct) {
-        List<String> script = module.map(its -> List.of("-m", its.name()))
-                .orElse(List.of(direct.executable().toString()));
-        List<String> arguments = Stream.of(options, script, direct.arguments())
-                .flatMap(List::stream)
-                .toList();
-        Optional<NodeSetup> workplace = module.map(its -> inRootOf(its, direct)).or(direct::workplace);
-        return new NodeSpec.Command(interpreter, arguments, workplace);
-    }
-
-    private static NodeSetup inRootOf(PythonModule module, NodeSpec.Command direct) {
-        return direct.workplace()
-                .map(setup -> setup.with(module.root(), Optional.empty()))
-                .orElse(new NodeSetup(module.name(), module.root(), Collections.emptySortedMap(), Optional.empty()));
+    /** The interpreter's arguments. */
+    List<String> arguments(Path script) {
+        List<String> target = module.map(its -> List.of("-m", its.name())).orElse(List.of(script.toString()));
+        return Stream.concat(options.stream(), target.stream()).toList();
     }
 }

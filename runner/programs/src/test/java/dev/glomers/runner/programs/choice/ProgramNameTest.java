@@ -1,30 +1,14 @@
-package dev.glomers.runner.experiment.discovery;
+package dev.glomers.runner.programs.choice;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.glomers.runner.experiment.Experiment;
-import dev.glomers.runner.experiment.ExperimentFiles;
-import dev.glomers.runner.experiment.ExperimentReader;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class ProgramNameTest {
-    private static final Path EXPERIMENTS = Path.of("../../experiments");
-    private static final List<Challenge> ALL = Challenge.of(suite().cells());
-
-    private static Experiment suite() {
-        ExperimentReader reader = new ExperimentReader(new ExperimentFiles(EXPERIMENTS));
-        return ((ExperimentReader.ReadResult.Accepted) reader.read(EXPERIMENTS.resolve("gossip-glomers.yaml")))
-                .experiment();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"pn_counter, true", "PnCounter, true", "pncounter, true", "g_counter, false", "counter, false"})
-    void aPnCounterIsOnlySimilarToTheGrowOnlyCounter(String path, boolean isSimilar) {
-        assertEquals(isSimilar, new ProgramName(path).isForSimilarWorkload(new Challenge("4", "g-counter", List.of())));
-    }
+    private static final List<Challenge> ALL = Challenge.OF_GOSSIP_GLOMERS;
 
     @ParameterizedTest
     @CsvSource({
@@ -65,6 +49,7 @@ final class ProgramNameTest {
         "broadcast/.glomers/b, 3b, ID",
         "broadcast/.glomers/b, 3c, OTHER_CHALLENGE",
         "5/.glomers/c, 5c, ID",
+        ".glomers/build-00000000003b/main, 3b, NONE",
         "multibroadcast, 3b, TITLE",
         "fault-tolerant-multibroadcast, 3c, TITLE",
         "fault-tolerant-multibroadcast, 3b, OTHER_CHALLENGE",

@@ -1,11 +1,10 @@
-package dev.glomers.runner.run;
+package dev.glomers.runner.programs.build;
 
 import dev.glomers.bench.process.os.HostCommands;
 import dev.glomers.bench.process.os.ProcessFamily;
 import dev.glomers.checkers.text.ControlCharacters;
 import dev.glomers.checkers.text.Cut;
 import dev.glomers.checkers.text.Secrets;
-import dev.glomers.runner.archive.IfReadable;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,7 +17,6 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.commons.io.IOUtils;
@@ -26,9 +24,9 @@ import org.apache.commons.io.IOUtils;
 /**
  * The processes of a build, and a log of their output. It can't fill the disk: it keeps only the beginning and the end.
  */
-final class BuildLog {
+public final class BuildLog {
     /** The size of each of the two parts. */
-    static final int PART_BYTES = 1 << 20;
+    public static final int PART_BYTES = 1 << 20;
 
     private static final File NOTHING = new File("/dev/null");
     private static final Duration GRACE = Duration.ofSeconds(5);
@@ -48,19 +46,15 @@ final class BuildLog {
     private long start;
 
     /** The first process creates the file. */
-    BuildLog(Path file) {
+    public BuildLog(Path file) {
         this.file = file;
-    }
-
-    Path file() {
-        return file;
     }
 
     /**
      * Runs a process until it ends, or reaches the limit. Returns why it failed; empty if it didn't. It leaves no
      * processes behind.
      */
-    Optional<String> run(ProcessBuilder process, String name, Duration limit, StopSwitch stopSwitch)
+    Optional<String> run(ProcessBuilder process, String name, Duration limit, BuildOwner owner)
             throws InterruptedException, IOException {
         if (!isCreated) {
             Files.createDirectories(file.getParent());
@@ -73,11 +67,11 @@ final class BuildLog {
         Thread reader = new Thread(() -> read(family.root()), "build");
         reader.setDaemon(true);
         reader.start();
-        BuildGuard guard = new BuildGuard(family, stopSwitch);
+        BuildGuard guard = new BuildGuard(family, owner);
         boolean ended;
         try (guard) {
             guard.start();
-            ended = stopSwitch.get(() -> family.root().waitFor(limit.toMillis(), TimeUnit.MILLISECONDS));
+            ended = owner.await(family.root(), limit);
         } finally {
             reader.join(GRACE.toMillis());
         }
@@ -87,7 +81,7 @@ final class BuildLog {
         }
         String how = ended
                 ? " ended with exit code " + family.root().exitValue()
-                : " was killed after " + Timing.show(limit) + " (build-timeout: sets the limit)";
+                : " was killed after " + owner.describe(limit);
         return Optional.of("\"" + name + "\"" + how);
     }
 
@@ -138,7 +132,7 @@ final class BuildLog {
 
     /** The last lines, unless a compiler's first error comes before them: build tools end with general advice. */
     private List<String> excerpt(int max) {
-        List<String> lines = isCreated ? IfReadable.get(this::lastOutput).orElse(List.of()) : List.of();
+        List<String> lines = isCreated ? lastOutput() : List.of();
         int first = 0;
         while (first < lines.size() - max
                 && !DIAGNOSTIC.matcher(lines.get(first)).find()) {
@@ -147,7 +141,7 @@ final class BuildLog {
         return lines.subList(first, Math.min(lines.size(), first + max));
     }
 
-    private List<String> lastOutput() throws IOException {
+    private List<String> lastOutput() {
         try (InputStream in = Files.newInputStream(file)) {
             in.skipNBytes(start);
             return ControlCharacters.withoutColours(
@@ -156,6 +150,8 @@ final class BuildLog {
                     .filter(line -> !line.isBlank())
                     .map(line -> Cut.at(line.replace("\t", " "), MAX_LINE))
                     .toList();
+        } catch (IOException e) {
+            return List.of();
         }
     }
 }

@@ -1,7 +1,7 @@
-package dev.glomers.runner.experiment.discovery;
+package dev.glomers.runner.programs.choice;
 
-import dev.glomers.bench.workload.Workloads;
 import dev.glomers.runner.programs.project.Project;
+import dev.glomers.runner.programs.project.Projects;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -48,7 +48,7 @@ record ProgramName(String path) {
     static ProgramName of(Path directory, Path program) {
         // Our directory for built programs would separate the two words of broadcast/b.
         String path = directory
-                .relativize(program)
+                .relativize(Projects.plainPath(program))
                 .toString()
                 .replace(Project.PROGRAMS + "/", "")
                 .replaceFirst("(?:\\ba\\.out|\\.[a-z]+)$", "");
@@ -84,12 +84,16 @@ record ProgramName(String path) {
         return hasWorkload ? Fit.WORKLOAD : Fit.NONE;
     }
 
-    /** Whether the name has two signs of the workload. A number alone can be a chapter of a tutorial. */
+    /** Whether it has the challenge's id or a word for its workload. A number alone can be a chapter of a tutorial. */
     boolean isClearlyFor(Challenge challenge) {
-        return hasId(challenge) || (hasNumber(challenge) && hasWorkloadWord(challenge));
+        return hasId(challenge) || hasWorkloadWord(challenge);
     }
 
-    boolean hasWorkloadWord(Challenge challenge) {
+    boolean isOfKnownChallenge() {
+        return Challenge.OF_GOSSIP_GLOMERS.stream().anyMatch(this::isClearlyFor);
+    }
+
+    private boolean hasWorkloadWord(Challenge challenge) {
         return wordsFor(challenge).stream().anyMatch(challenge.workloadWords()::contains);
     }
 
@@ -102,14 +106,6 @@ record ProgramName(String path) {
             }
         }
         return words(text);
-    }
-
-    /** Whether the name is that of a similar workload, as {@code pn_counter} is for g-counter. */
-    boolean isForSimilarWorkload(Challenge challenge) {
-        return Workloads.names().stream()
-                .filter(other ->
-                        !other.equals(challenge.workload()) && new ProgramName(other).hasWorkloadWord(challenge))
-                .anyMatch(other -> wordsFor(challenge).containsAll(words(other)));
     }
 
     private boolean hasNumber(Challenge challenge) {

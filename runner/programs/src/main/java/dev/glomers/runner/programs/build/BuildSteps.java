@@ -1,11 +1,9 @@
-package dev.glomers.runner.run;
+package dev.glomers.runner.programs.build;
 
 import dev.glomers.bench.support.ShellWords;
-import dev.glomers.runner.archive.ArchiveException;
-import dev.glomers.runner.experiment.NodeSetup;
-import dev.glomers.runner.experiment.discovery.CompiledSources;
-import dev.glomers.runner.experiment.discovery.NoNode;
-import dev.glomers.runner.experiment.discovery.NodeFiles;
+import dev.glomers.runner.programs.choice.Candidates;
+import dev.glomers.runner.programs.choice.CompiledSources;
+import dev.glomers.runner.programs.choice.NoNode;
 import dev.glomers.runner.programs.files.UnusableNodeException;
 import dev.glomers.runner.programs.project.BuildFailedException;
 import dev.glomers.runner.programs.project.Product;
@@ -14,19 +12,17 @@ import dev.glomers.runner.programs.project.Projects;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** The steps that build one node. They share a log, and each is announced by events. */
-final class BuildSteps {
+/** The steps that build one node. They share a log, and each is announced to the owner. */
+public final class BuildSteps {
     /**
      * With {@code skip}, nodes count as built. A container that reproduces a cell has no compiler, and can't write to
      * the node.
@@ -34,74 +30,80 @@ final class BuildSteps {
     private static final String BUILDS_VARIABLE = "GLOMERS_BUILDS";
 
     private final boolean isSkipped = "skip".equals(System.getenv(BUILDS_VARIABLE));
-    private final NodeSetup setup;
-    private final NodeSetup.NodeBuild build;
+    private final BuildRequest request;
+    private final boolean hasScript;
     private final BuildLog log;
-    private final StopSwitch stopSwitch;
-    private final Consumer<RunEvent> events;
+    private final BuildOwner owner;
 
     /** Returns why it failed; empty if it didn't. */
     private interface Step {
         Optional<String> run() throws IOException, InterruptedException;
     }
 
-    BuildSteps(NodeSetup setup, BuildLog log, StopSwitch stopSwitch, Consumer<RunEvent> events) {
-        this.setup = setup;
-        this.build = setup.build().orElseThrow();
+    public BuildSteps(BuildRequest request, BuildLog log, BuildOwner owner) {
+        this.request = request;
+        this.hasScript = !request.settings().script().isEmpty();
         this.log = log;
-        this.stopSwitch = stopSwitch;
-        this.events = events;
+        this.owner = owner;
     }
 
     /** Runs the user's own script, if there is one, in the node's directory. */
-    void runScript() throws InterruptedException {
-        if (build.hasOwnScript()) {
-            announce(build.describe(), () -> script(setup.folder()));
+    public void runScript() throws InterruptedException {
+        if (hasScript) {
+            announce(request.settings().script(), () -> script(request.folder()));
         }
     }
 
-    /** Checks the revision out into an empty directory, and runs the script there. Returns the node's directory in it. */
-    Path runScriptAt(NodeSetup.NodeBuild.Revision revision, Path tree) throws InterruptedException {
-        Path folder = revision.directoryIn(tree, setup.folder());
-        announce(build.describe(), () -> {
+    /**
+     * Checks a commit out into an empty tree, without changing the repository or its index, and runs the script there.
+     *
+     * @param folder the node's directory in that tree
+     */
+    public void runScriptAt(String description, Path repository, String commit, Path tree, Path folder)
+            throws InterruptedException {
+        ProcessBuilder git = new ProcessBuilder(
+                "git", "-C", repository.toString(), "--work-tree=" + tree, "read-tree", "--reset", "-u", commit);
+        git.environment().put("GIT_INDEX_FILE", tree + ".index");
+        announce(description, () -> {
             Optional<String> why =
-                    log.run(checkOut(revision, tree), "git read-tree " + revision.name(), build.limit(), stopSwitch);
+                    log.run(git, "git read-tree " + request.revision().orElse(commit), request.limit(), owner);
             return why.isPresent() ? why : script(folder);
         });
-        return folder;
-    }
-
-    /** Does not change the repository or its index. */
-    private static ProcessBuilder checkOut(NodeSetup.NodeBuild.Revision revision, Path tree) {
-        String directory = revision.folder().toString();
-        ProcessBuilder git = new ProcessBuilder(
-                "git", "-C", directory, "--work-tree=" + tree, "read-tree", "--reset", "-u", revision.commit());
-        git.environment().put("GIT_INDEX_FILE", tree + ".index");
-        return git;
     }
 
     private Optional<String> script(Path folder) throws IOException, InterruptedException {
         if (!Files.isDirectory(folder)) {
             return Optional.of("there is no directory " + folder);
         }
-        return build.hasOwnScript() && !isSkipped ? shell(build.script(), folder) : Optional.empty();
+        return hasScript && !isSkipped ? shell(request.settings().script(), folder) : Optional.empty();
     }
 
     /**
      * The programs that a path stands for, after its projects are built. Empty for a file that belongs to no project, and
      * so runs as it is.
      */
-    Optional<NodeFiles> programsAt(Path named) throws InterruptedException, UnusableNodeException {
-        NodeFiles files = Files.isDirectory(named) ? NodeFiles.in(named) : NodeFiles.none();
-        List<Project> projects = projectsAt(named);
+    public Optional<Candidates> programsAt(Path named) throws InterruptedException, UnusableNodeException {
+        return build(named, projectsAt(named));
+    }
+
+    /** Builds a program of a project again, at the path that it has. */
+    public void renew(Path program) throws InterruptedException, UnusableNodeException {
+        Optional<Candidates> unused = build(
+                program, projectsAt(program).stream().map(Project::inPlace).toList());
+    }
+
+    private Optional<Candidates> build(Path named, List<Project> projects)
+            throws InterruptedException, UnusableNodeException {
+        Candidates files = Candidates.at(named);
         if (!Files.isDirectory(named) && projects.isEmpty()) {
             return Optional.empty();
         }
-        if (projects.isEmpty() && !build.hasOwnScript()) {
-            CompiledSources.in(named).newerThan(files.nodes()).ifPresent(this::warnOfNewerSource);
+        if (projects.isEmpty() && !hasScript) {
+            CompiledSources.in(named).newerThan(files.startable()).ifPresent(this::warnOfNewerSource);
         }
-        boolean hasBuiltFiles = Files.isRegularFile(named) || !files.nodes().isEmpty();
+        boolean hasBuiltFiles = Files.isRegularFile(named) || !files.startable().isEmpty();
         Announcement announcement = new Announcement(describe(projects));
+        Map<Path, String> missingTools = new LinkedHashMap<>();
         for (Project project : projects) {
             Optional<String> missing = isSkipped ? Optional.empty() : project.missingTool();
             if (missing.isEmpty()) {
@@ -110,19 +112,21 @@ final class BuildSteps {
                 throw new UnusableNodeException(
                         "a project in " + project.root() + ", but no " + missing.get() + " in the PATH",
                         "install it, or name a node that is already built");
+            } else if (Files.isDirectory(named)
+                    && files.startable().stream().noneMatch(file -> mayComeFrom(project, file))) {
+                missingTools.put(project.root(), "there is no " + missing.get() + " in the PATH");
             } else {
-                events.accept(new RunEvent.BuildSkipped(
-                        setup.node(),
-                        "Warning: there is no " + missing.get() + " in the PATH to build " + project.root()
-                                + ". Its existing programs run, which may be out of date."));
+                owner.warn("Warning: there is no " + missing.get() + " in the PATH to build " + project.root()
+                        + ". Its existing programs run, which may be out of date.");
                 if (Files.isRegularFile(named)) {
                     return Optional.empty();
                 }
             }
         }
+        missingTools.forEach(files::addUnbuilt);
         announcement.failures.forEach((part, failure) -> files.addUnbuilt(part, String.valueOf(failure.getMessage())));
-        announcement.end(!files.nodes().isEmpty());
-        if (!projects.isEmpty() && files.nodes().isEmpty() && files.unusable().isEmpty()) {
+        announcement.end(!files.startable().isEmpty());
+        if (!projects.isEmpty() && files.possibleNodes().isEmpty()) {
             throw Files.exists(named)
                     ? NoNode.inProjects(projects, files)
                     : new UnusableNodeException(
@@ -131,11 +135,14 @@ final class BuildSteps {
         return Optional.of(files);
     }
 
+    private static boolean mayComeFrom(Project project, Path program) {
+        boolean isOfAnotherBuild = Projects.rootOf(program).isPresent();
+        return !isOfAnotherBuild && CompiledSources.in(project.root()).mayHaveMade(program);
+    }
+
     private void warnOfNewerSource(Path source) {
-        events.accept(new RunEvent.BuildSkipped(
-                setup.node(),
-                "Warning: " + shown(source) + " is newer than the programs, which may be out of date."
-                        + " To build them first, add --build COMMAND."));
+        owner.warn("Warning: " + shown(source) + " is newer than the programs, which may be out of date."
+                + " To build them first, add --build COMMAND.");
     }
 
     /** All projects share one line, since a solver may have a module for each challenge. */
@@ -148,26 +155,24 @@ final class BuildSteps {
     }
 
     private String shown(Path root) {
-        if (build.revision().isPresent()) {
-            return "a copy of " + build.revision().get().name();
+        if (request.revision().isPresent()) {
+            return "a copy of " + request.revision().get();
         }
         return ShellWords.quoted(
-                root.startsWith(setup.folder()) ? "./" + setup.folder().relativize(root) : root.toString());
+                root.startsWith(request.folder()) ? "./" + request.folder().relativize(root) : root.toString());
     }
 
-    /** A node that is only checked out has not asked for a build. */
     private List<Project> projectsAt(Path named) {
         return Projects.at(named).stream()
-                .filter(project -> !build.script().isEmpty())
-                .flatMap(project -> build.hasOwnScript() ? project.compiled().stream() : Stream.of(project))
-                .map(project -> project.with(setup.environment()))
+                .filter(project -> request.buildsProjects())
+                .flatMap(project -> project.with(request.settings()).stream())
                 .toList();
     }
 
     private List<Product> built(Project project, Announcement announcement)
             throws InterruptedException, UnusableNodeException {
         Path root = project.root();
-        String location = root.equals(setup.folder()) ? "" : "in " + shown(root) + ", ";
+        String location = root.equals(request.folder()) ? "" : "in " + shown(root) + ", ";
         Project.Shell inRoot = new Project.Shell() {
             @Override
             public void run(String command) throws InterruptedException {
@@ -194,8 +199,8 @@ final class BuildSteps {
     private Optional<String> shell(String command, Path directory) throws IOException, InterruptedException {
         // shell: a build is the user's own shell command, or that of a build tool with quoted words
         ProcessBuilder shell = new ProcessBuilder("/bin/sh", "-c", command).directory(directory.toFile());
-        shell.environment().putAll(setup.environment());
-        return log.run(shell, command, build.limit(), stopSwitch);
+        shell.environment().putAll(request.settings().environment());
+        return log.run(shell, command, request.limit(), owner);
     }
 
     private void announce(String description, Step step) throws InterruptedException {
@@ -203,7 +208,7 @@ final class BuildSteps {
         try {
             announcement.run(step);
         } catch (BuildFailedException e) {
-            announcement.failures.put(setup.folder(), e);
+            announcement.failures.put(request.folder(), e);
         }
         announcement.end(false);
     }
@@ -224,7 +229,7 @@ final class BuildSteps {
         void run(Step step) throws InterruptedException {
             if (!hasBegun) {
                 hasBegun = true;
-                events.accept(new RunEvent.BuildBegan(setup.node(), description));
+                owner.began(description);
             }
             try {
                 Optional<String> why = step.run();
@@ -232,20 +237,20 @@ final class BuildSteps {
                     throw new BuildFailedException(why.get(), log.lastWords(), log.excerpt());
                 }
             } catch (IOException e) {
-                throw ArchiveException.notWritten(log.file(), e);
+                throw owner.logNotWritten(e);
             }
         }
 
         /** Throws the first failure if nothing is left to test. */
         void end(boolean hasOtherPrograms) {
             if (hasBegun && failures.isEmpty()) {
-                sendEnd("", List.of(), false);
+                owner.ended(took(), Optional.empty(), false);
             }
             // An error in shared code fails each program with the same output.
             Set<List<String>> shown = new LinkedHashSet<>();
             for (BuildFailedException failure : failures.values()) {
                 if (shown.add(failure.output())) {
-                    sendEnd(failure.explanation(), failure.output(), hasOtherPrograms);
+                    owner.ended(took(), Optional.of(failure), hasOtherPrograms);
                 }
                 if (!hasOtherPrograms) {
                     throw failure;
@@ -253,16 +258,8 @@ final class BuildSteps {
             }
         }
 
-        private void sendEnd(String why, List<String> output, boolean isPartial) {
-            double tookSeconds = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos) / 1000.0;
-            events.accept(new RunEvent.BuildEnded(
-                    setup.node(),
-                    failures.isEmpty(),
-                    tookSeconds,
-                    why,
-                    log.file().toString(),
-                    output,
-                    isPartial));
+        private Duration took() {
+            return Duration.ofNanos(System.nanoTime() - startNanos);
         }
     }
 }

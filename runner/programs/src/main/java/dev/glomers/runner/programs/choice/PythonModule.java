@@ -1,4 +1,4 @@
-package dev.glomers.runner.experiment.discovery;
+package dev.glomers.runner.programs.choice;
 
 import java.nio.file.Files;
 import java.nio.file.Path;

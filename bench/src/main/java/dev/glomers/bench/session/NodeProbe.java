@@ -1,0 +1,130 @@
+package dev.glomers.bench.session;
+
+import dev.glomers.bench.client.WorkloadClient;
+import dev.glomers.bench.plan.DatedInputs;
+import dev.glomers.bench.plan.Launch;
+import dev.glomers.bench.plan.Readiness;
+import dev.glomers.bench.plan.Role;
+import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.plan.TestSettings;
+import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.result.TestResult;
+import dev.glomers.bench.sim.Packet;
+import dev.glomers.bench.sim.RunningNode;
+import dev.glomers.bench.sim.TestNode;
+import dev.glomers.bench.workload.NamedWorkload;
+import dev.glomers.bench.workload.Workload;
+import dev.glomers.bench.workload.generator.Generators;
+import dev.glomers.bench.workload.generator.Plan;
+import dev.glomers.checkers.Validity;
+import dev.glomers.checkers.Verdict;
+import dev.glomers.wire.Json;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A test of one second, which shows whether a program is a Maelstrom node, and how it treats some requests. */
+public final class NodeProbe {
+    /** With one node, programs that choose a peer would crash. */
+    private static final int NODES = 2;
+
+    private static final int CLIENTS = 4;
+    private static final int RATE = 20;
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(2);
+
+    private final boolean isVirtual = TracerProgram.ourProblem().isEmpty();
+    private final Set<RunningNode> processes = new LinkedHashSet<>();
+    private volatile boolean hasLogged;
+    private boolean hasAnsweredInit;
+    private Optional<ObjectNode> response = Optional.empty();
+    private @Nullable TestResult result;
+
+    private NodeProbe() {}
+
+    public static NodeProbe ofWorkload(NamedWorkload workload, Launch program) {
+        return new NodeProbe().run(workload, program);
+    }
+
+    /** Sends one request after {@code init}. Its body is JSON without a {@code msg_id}. */
+    public static NodeProbe ofRequest(String body, Launch program) {
+        NodeProbe probe = new NodeProbe();
+        WorkloadClient client = (op, exchange) -> exchange.client()
+                .messages()
+                .call(exchange.node(), (ObjectNode) Json.parse(body), RESPONSE_TIMEOUT.toNanos(), answer -> {
+                    probe.response = answer;
+                    exchange.ok(null);
+                });
+        Workload once = Workload.of(
+                () -> client, Generators.once(Plan.invoke("probe", null)), history -> Verdict.of(Validity.VALID));
+        return probe.run(new NamedWorkload("probe", "probe", Optional.empty(), options -> once), program);
+    }
+
+    private NodeProbe run(NamedWorkload workload, Launch program) {
+        TestPlan plan = DatedInputs.chooseDate(TestPlan.builder(workload)
+                .role(Role.serving(Role.DEFAULT_NAME, NODES, program, new Readiness.MaelstromInit()))
+                .settings(TestSettings.DEFAULT.withRate(RATE).withTimeLimitSeconds(1))
+                .concurrency(CLIENTS)
+                .build());
+        result = Session.run(isVirtual ? plan : plan.onRealClock(), Optional.empty(), new Observer());
+        return this;
+    }
+
+    /** Even a malformed response counts. */
+    public boolean hasAnsweredInit() {
+        return hasAnsweredInit;
+    }
+
+    /** The response to the single request. */
+    public Optional<ObjectNode> response() {
+        return response;
+    }
+
+    public TestResult result() {
+        return Objects.requireNonNull(result);
+    }
+
+    /**
+     * The exit status of a node that has ended by itself. The real clock does not record one, so there it is 1 if the
+     * node has written to stderr, and otherwise 0.
+     */
+    public OptionalInt exitStatus() {
+        if (!isVirtual) {
+            return result().status() == Status.CRASHED ? OptionalInt.of(hasLogged ? 1 : 0) : OptionalInt.empty();
+        }
+        return processes.stream()
+                .filter(RunningNode::hasExited)
+                .mapToInt(RunningNode::exitStatus)
+                .max();
+    }
+
+    private final class Observer implements SessionObserver {
+        private @Nullable Session session;
+
+        @Override
+        public void begins(Session attempt) {
+            session = attempt;
+            processes.clear();
+        }
+
+        @Override
+        public void sent(Packet packet) {
+            // A session forgets its processes when it ends.
+            Objects.requireNonNull(session)
+                    .nodes()
+                    .values()
+                    .forEach(node -> node.running().ifPresent(processes::add));
+            hasAnsweredInit |= packet.message().type().equals("init_ok")
+                    || packet.message().inReplyTo().isPresent();
+        }
+
+        @Override
+        public TestNode.NodeLog nodeLog(String id) {
+            return line -> hasLogged = true;
+        }
+    }
+}

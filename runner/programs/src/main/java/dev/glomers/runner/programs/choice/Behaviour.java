@@ -1,0 +1,243 @@
+package dev.glomers.runner.programs.choice;
+
+import dev.glomers.bench.check.evidence.TestChecks;
+import dev.glomers.bench.explain.Explanation;
+import dev.glomers.bench.process.os.DryRun;
+import dev.glomers.bench.session.NodeProbe;
+import dev.glomers.bench.workload.Workloads;
+import dev.glomers.checkers.edn.Edn;
+import dev.glomers.checkers.edn.Keyword;
+import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.history.OpType;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** What probes have shown about one candidate. It knows nothing about names. Only one thread may ask it at a time. */
+final class Behaviour {
+    private static final String REGISTERS = "txn-rw-register";
+    private static final String LISTS = "txn-list-append";
+    private static final String SET = "g-set";
+
+    /** For each workload of the challenges, a request that no other challenge sends. */
+    private static final Map<String, String> OWN_REQUESTS = Map.of(
+            "echo",
+            "{\"type\": \"echo\", \"echo\": \"Please echo 1\"}",
+            "unique-ids",
+            "{\"type\": \"generate\"}",
+            "broadcast",
+            "{\"type\": \"broadcast\", \"message\": 1}",
+            "g-counter",
+            "{\"type\": \"add\", \"delta\": 1}",
+            "kafka",
+            "{\"type\": \"send\", \"key\": \"1\", \"msg\": 1}",
+            REGISTERS,
+            "{\"type\": \"txn\", \"txn\": [[\"w\", 1, 1]]}");
+
+    /** The workloads of Maelstrom's tutorial whose requests have the same types as those of a challenge. */
+    private static final Map<String, String> LOOKALIKES = Map.of("g-counter", SET, REGISTERS, LISTS);
+
+    private static final String UNKNOWN_REQUEST = "{\"type\": \"glomers_probe\"}";
+    private static final Reaction NOT_SUPPORTED = new Reaction(Way.REFUSES, 10);
+
+    private enum Way {
+        ACKNOWLEDGES,
+        REFUSES,
+        EXITS,
+        IGNORES,
+        COMPUTES
+    }
+
+    /** @param code the code of the error, or the exit status */
+    private record Reaction(Way way, int code) {}
+
+    private final Candidate candidate;
+    private final Probes probes;
+    /** A program can change any of the user's files, so a dry run starts none, and assumes the best of each. */
+    private final boolean isDryRun = DryRun.isActive();
+
+    private final Set<String> asked = new TreeSet<>();
+    private final Set<String> attempted = new TreeSet<>();
+    private final Map<String, Reaction> reactions = new TreeMap<>();
+    private boolean hasAnsweredInit;
+    /** Present once it has left init unanswered, after which it is not started again. */
+    private Optional<String> silence = Optional.empty();
+
+    private boolean hasEndedWell;
+
+    Behaviour(Candidate candidate, Probes probes) {
+        this.candidate = candidate;
+        this.probes = probes;
+    }
+
+    Candidate candidate() {
+        return candidate;
+    }
+
+    boolean isNode() {
+        return hasAnsweredInit || !answered().isEmpty();
+    }
+
+    /** The workloads of which each kind of request has succeeded. */
+    Set<String> answered() {
+        return probes.answeredBy(candidate);
+    }
+
+    /** The workloads that it has not answered, although it knows their requests. */
+    Set<String> attempted() {
+        return attempted;
+    }
+
+    /** The workloads that it has answered or attempted. */
+    List<String> workloads() {
+        return Stream.concat(answered().stream(), attempted.stream()).toList();
+    }
+
+    /** What happened in place of a response to init. */
+    Optional<String> silence() {
+        return silence;
+    }
+
+    /** Whether it crashed or hung in place of answering init. A library or a tool just ends. */
+    boolean hasFailedToStart() {
+        return silence.isPresent() && !hasEndedWell;
+    }
+
+    void ask(Collection<String> workloads) throws InterruptedException {
+        for (String workload : workloads) {
+            if (candidate.canStart()
+                    && silence.isEmpty()
+                    && asked.add(workload)
+                    && !answered().contains(workload)) {
+                probe(workload);
+            }
+        }
+    }
+
+    /** Tries all of Maelstrom's workloads, until it knows one. */
+    void askUntilKnown() throws InterruptedException {
+        for (String workload : Workloads.names()) {
+            if (workloads().isEmpty()) {
+                ask(List.of(workload));
+            }
+        }
+    }
+
+    private void probe(String workload) throws InterruptedException {
+        if (isDryRun) {
+            if (candidate.kind() != Candidate.Kind.AUXILIARY) {
+                answered().add(workload);
+            }
+            return;
+        }
+        Optional<NodeProbe> probe = probes.withWorkload(candidate, workload);
+        if (!isNode()) {
+            noteStart(probe.isPresent() ? probe : probes.withRequest(candidate, UNKNOWN_REQUEST));
+        }
+        if (silence.isPresent()) {
+            return;
+        }
+        Optional<History> history = probe.map(ended -> ended.result().historyOrEmpty());
+        if (history.isPresent() && isAnswered(workload, history.get())) {
+            answered().add(workload);
+        } else if (history.isEmpty() || isAttempted(workload, history.get())) {
+            // A probe that had to be stopped might have succeeded on a faster machine, so the test decides.
+            attempted.add(workload);
+        }
+    }
+
+    private void noteStart(Optional<NodeProbe> probe) {
+        hasAnsweredInit = probe.filter(NodeProbe::hasAnsweredInit).isPresent();
+        if (!hasAnsweredInit) {
+            hasEndedWell = probe.filter(ended -> ended.exitStatus().equals(OptionalInt.of(0)))
+                    .isPresent();
+            silence = probe.flatMap(ended -> ended.result().earlyEnd())
+                    .map(Explanation::text)
+                    .or(() -> Optional.of("It was stopped before it had answered init."));
+        }
+    }
+
+    /** A node that only repeats each request also completes transactions, so some workloads need a read with content. */
+    private static boolean isAnswered(String workload, History history) {
+        Set<String> succeeded = requests(history, OpType.OK);
+        if (succeeded.isEmpty() || !succeeded.containsAll(requests(history, OpType.INVOKE))) {
+            return false;
+        }
+        List<?> items = history.clientOps()
+                .filter(op -> op.type() == OpType.OK)
+                .flatMap(op -> op.value() instanceof List<?> list ? list.stream() : Stream.empty())
+                .toList();
+        Stream<?> reads = items.stream().filter(step -> Keyword.of("r").equals(Edn.at(step, 0)));
+        return switch (workload) {
+            case REGISTERS -> reads.anyMatch(read -> Edn.at(read, 2) instanceof Number);
+            case LISTS -> reads.anyMatch(read -> Edn.at(read, 2, 0) instanceof Number);
+            case SET -> !items.isEmpty();
+            default -> true;
+        };
+    }
+
+    /** A node knows a workload if a read has the right form, or if it treats a request unlike one that nobody knows. */
+    private boolean isAttempted(String workload, History history) throws InterruptedException {
+        String request = OWN_REQUESTS.get(workload);
+        if (request == null) {
+            return false;
+        }
+        boolean hasRead = !Collections.disjoint(requests(history, OpType.OK), List.of("read", "poll"));
+        if (!hasRead && !standsOut(reactionTo(request))) {
+            return false;
+        }
+        List<String> lookalikes = Stream.ofNullable(LOOKALIKES.get(workload)).toList();
+        ask(lookalikes);
+        return Collections.disjoint(answered(), lookalikes);
+    }
+
+    private boolean standsOut(Reaction reaction) throws InterruptedException {
+        if (reaction.equals(NOT_SUPPORTED)) {
+            return false;
+        }
+        Reaction usual = reactionTo(UNKNOWN_REQUEST);
+        // Programs that share one type for all messages ignore those of the others, and fail to parse any further one.
+        boolean isOnlyParsed = usual.way() == Way.EXITS && reaction.way() == Way.IGNORES;
+        return !reaction.equals(usual) && !isOnlyParsed;
+    }
+
+    private Reaction reactionTo(String request) throws InterruptedException {
+        Reaction reaction = reactions.get(request);
+        if (reaction == null) {
+            reaction = probes.withRequest(candidate, request)
+                    .map(Behaviour::reactionIn)
+                    .orElse(new Reaction(Way.COMPUTES, 0));
+            reactions.put(request, reaction);
+        }
+        return reaction;
+    }
+
+    private static Reaction reactionIn(NodeProbe probe) {
+        if (probe.response().isPresent()) {
+            JsonNode body = probe.response().get();
+            boolean isError = body.path("type").asString("").equals("error");
+            return new Reaction(
+                    isError ? Way.REFUSES : Way.ACKNOWLEDGES, body.path("code").asInt(0));
+        }
+        OptionalInt status = probe.exitStatus();
+        return new Reaction(status.isPresent() ? Way.EXITS : Way.IGNORES, status.orElse(0));
+    }
+
+    private static Set<String> requests(History history, OpType type) {
+        return history.clientOps()
+                .filter(op -> op.type() == type)
+                .map(Op::f)
+                .filter(f -> !TestChecks.KAFKA_CLIENT_OPS.contains(f))
+                .collect(Collectors.toSet());
+    }
+}
