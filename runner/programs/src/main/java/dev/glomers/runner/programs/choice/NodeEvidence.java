@@ -107,7 +107,7 @@ final class NodeEvidence {
                 .isPresent();
         if ((isShell && !runsItself(script)) || STARTS_PROGRAMS.matcher(text).find()) {
             // Such a script usually drives nodes, so it must have a node's whole loop.
-            return speaksProtocol(List.of(text)) && READS_STDIN.matcher(text).find();
+            return speaksProtocol(text) && READS_STDIN.matcher(text).find();
         }
         if (handlesChallenge(script) && name.isOfKnownChallenge() && text.contains("_ok")) {
             // A solution stays one when its library is missing.
@@ -115,18 +115,15 @@ final class NodeEvidence {
         }
         boolean actsAsNode = ProgramName.words(text).stream().anyMatch(NODE_WORDS::contains)
                 || STARTS_NODE.matcher(text).find();
-        return actsAsNode && (Imports.nameMaelstrom(text) || speaksProtocol(withImports(script, imports)));
+        return actsAsNode && (speaksProtocol(text) || Imports.nameMaelstrom(text) || importsProtocol(script, imports));
     }
 
-    private static List<String> withImports(Path script, Imports imports) {
-        return Stream.concat(Stream.of(script), imports.mentionedBy(script))
-                .map(NodeEvidence::beginning)
-                .toList();
+    private static boolean importsProtocol(Path script, Imports imports) {
+        return imports.mentionedBy(script).map(NodeEvidence::beginning).anyMatch(REPLY_FIELD.asPredicate());
     }
 
-    private static boolean speaksProtocol(List<String> sources) {
-        return sources.stream().anyMatch(REPLY_FIELD.asPredicate())
-                && sources.stream().anyMatch(INIT.asPredicate());
+    private static boolean speaksProtocol(String source) {
+        return REPLY_FIELD.matcher(source).find() && INIT.matcher(source).find();
     }
 
     static boolean namesProtocol(Path file) {
