@@ -37,6 +37,10 @@ final class PanicReader {
     private String cause = "";
     private @Nullable String message;
     private boolean hasPassedGate;
+
+    /** Whether the last line was a part of the message. */
+    private boolean isInMessage;
+
     private String wholeMessage;
     private String wholeCause = "";
     /** Only a frame after these lines shows that they were a part of the message. */
@@ -49,6 +53,7 @@ final class PanicReader {
                 ? PanicForm.group(form.message().matcher(before), "message")
                 : PanicForm.group(form.head().matcher(head), "message");
         this.wholeMessage = message == null ? "" : Panics.whole(message, raw);
+        this.isInMessage = message != null;
         this.hasPassedGate = form.gate() == PanicForm.NOTHING;
         form.frameInHead(head).ifPresent(stack::add);
     }
@@ -59,6 +64,17 @@ final class PanicReader {
             hasPassedGate = form.gate().matcher(line).matches();
             return hasPassedGate;
         }
+        isInMessage = isInMessage && continuesMessage(line);
+        if (isInMessage) {
+            wholeMessage += (wholeMessage.endsWith(")") ? ": " : " ") + Panics.whole(line.strip(), raw);
+            return true;
+        }
+        String inner = PanicForm.group(form.cause().matcher(line), "message");
+        if (inner != null) {
+            // Only the quote gets it, since stored signatures depend on the message.
+            wholeCause = Panic.CAUSED_BY + Panics.whole(inner, raw);
+            return true;
+        }
         if (form.frame().matcher(line).matches()) {
             frame(line);
             return true;
@@ -67,6 +83,7 @@ final class PanicReader {
             message = PanicForm.group(form.message().matcher(line), "message");
             if (message != null) {
                 wholeMessage = Panics.whole(message, raw);
+                isInMessage = true;
                 return true;
             }
         }
@@ -92,6 +109,13 @@ final class PanicReader {
             isStackComplete = true;
         }
         return belongs;
+    }
+
+    /** If the stack comes first, nothing marks the end of a message. But one that ends with a colon goes on. */
+    private boolean continuesMessage(String line) {
+        boolean isUnfinished = form.isInnermostLast() && wholeMessage.endsWith(":") && !line.isBlank();
+        return wholeMessage.length() < Panic.MAX_QUOTE
+                && (isUnfinished || form.more().matcher(line).matches());
     }
 
     private void setCause(String link, String text, String raw) {
@@ -138,7 +162,11 @@ final class PanicReader {
             return Optional.empty();
         }
         String text = message + cause;
-        String quote = wholeMessage + (frames.isEmpty() ? "" : String.join("", unrecognized)) + wholeCause;
+        // The message of a wrapper, such as a CompletionException, already quotes its cause.
+        boolean isCauseQuoted = wholeMessage.endsWith(wholeCause.replace(Panic.CAUSED_BY, ": "));
+        String quote = wholeMessage
+                + (frames.isEmpty() ? "" : String.join("", unrecognized))
+                + (isCauseQuoted ? "" : wholeCause);
         PanicPlace place = PanicPlace.of(List.copyOf(stack));
         return Optional.of(new Panic(
                 form.language(frames),

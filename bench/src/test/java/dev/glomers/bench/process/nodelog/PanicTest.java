@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Logs of crashed programs from real runtimes; those of Ruby and Erlang are from public reports. */
+/** Logs of crashed programs from real runtimes; those of Erlang, and some of Ruby, are from public reports. */
 class PanicTest {
     private static final Path LOGS = Path.of("src/test/resources/panics");
 
@@ -89,6 +89,31 @@ class PanicTest {
             raku                | Raku    | Cannot convert string to number: base-10 number must begin with valid digits or '.' in '⏏abc' (indicated by ⏏) (crash.raku:4)
             haskell             | Haskell | echo: Prelude.head: empty list (Main.hs:12)
             julia               | Julia   | KeyError: key "text" not found (echo.jl:7)
+            clojure             | Clojure | Execution error (NullPointerException): Cannot invoke "Object.getClass()" because "x" is null (n.clj:1)
+            cpp-map             | C++     | terminate called after throwing an instance of 'std::out_of_range': map::at
+            deno                | Node.js | TypeError: Cannot read properties of undefined (reading 'length') (n.ts:3)
+            dotnet-task         | .NET    | System.AggregateException: One or more errors occurred. (Object reference not set to an instance of an object.) ---> System.NullReferenceException: Object reference not set to an instance of an object. (Program.cs:3)
+            elixir-key          | Elixir  | ** (KeyError) key "msg_id" not found in: %{"type" => "init"} (n.exs:2)
+            go-conversion       | Go      | panic: interface conversion: interface {} is float64, not int (main.go:6)
+            go-deferred         | Go      | panic: assignment to entry in nil map (main.go:7)
+            java-future         | Java    | java.util.concurrent.CompletionException: java.lang.NullPointerException: Cannot invoke "String.length()" because the return value of "java.util.Map.get(Object)" is null (Node.java:9)
+            java-lines          | Java    | java.lang.IllegalStateException: no handler for "read" in {"type": "read"} (Node.java:10)
+            java-null           | Java    | java.lang.NullPointerException: Cannot invoke "String.trim()" because the return value of "java.util.Map.get(Object)" is null (Node.java:7)
+            java-timer          | Java    | java.lang.NumberFormatException: For input string: "n1" under radix 16 (Node.java:8)
+            lua-field           | Lua     | attempt to index a nil value (field 'txn') (n.lua:2)
+            mono                | .NET    | System.NullReferenceException: Object reference not set to an instance of an object (Node.cs:3)
+            node-cause          | Node.js | Error: cas failed; caused by TypeError: from is undefined (n.js:4)
+            node-long-object    | Node.js | { type: 'error', code: 22, in_reply_to: 17, text: 'current value 12 is not 11, so the cas has failed' } (n.js:3)
+            node-object         | Node.js | { code: 20, text: 'key "sum" does not exist' } (n.js:2)
+            php-chain           | PHP     | JsonException: Syntax error (m.php:2)
+            python-lines        | Python  | ValueError: field msg_id is missing (n.py:10)
+            python-local        | Python  | local.<locals>.Refused: no "text" in body (n.py:4)
+            python-task         | Python  | KeyError: 'n1' (n.py:5)
+            ruby-json           | Ruby    | 859: unexpected token at '{"src": 'c1': 1} (JSON::ParserError) ' (n.rb:5)
+            ruby-nil            | Ruby    | undefined method `[]' for nil:NilClass (NoMethodError) (n.rb:3)
+            ruby-thread         | Ruby    | key not found: "msg_id" (KeyError) (n.rb:4)
+            rust-anyhow         | Rust    | Error: handling init; caused by invalid digit found in string
+            rust-expect         | Rust    | can't read 'body' of "init": "missing field `msg_id`" (main.rs:4)
             """)
     void itsMessageAndItsPlaceAreFound(String name, String language, String words) throws IOException {
         Panic panic = panic(name);
@@ -100,6 +125,7 @@ class PanicTest {
     void theThreadThatAnErrorHasEndedIsNamed() throws IOException {
         assertEquals("thread \"Thread-1 (<lambda>)\"", panic("python-thread").thread());
         assertEquals("thread \"main\"", panic("java-list").thread());
+        assertEquals("thread \"main\"", panic("java-null").thread());
         assertEquals("", panic("lua").thread());
     }
 
