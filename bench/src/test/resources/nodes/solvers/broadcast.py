@@ -1,8 +1,19 @@
 #!/usr/bin/env -S python3 -BS
+import base64
 import json
 import threading
 
 from solver import MISTAKE, Node
+
+# These nodes send all values, in different forms. Their mistake is that the receiver drops them.
+ENCODINGS = {
+    "drops-json": json.dumps,
+    "drops-csv": lambda values: ",".join(map(str, [-1, *values])),
+    "drops-base64": lambda values: base64.b64encode(bytes(values)).decode(),
+    "drops-mask": lambda values: sum(1 << value for value in values),
+    "drops-floats": lambda values: [float(value) for value in values],
+    "drops-gaps": lambda values: [value - before for before, value in zip([-1, *values], values)],
+}
 
 
 class Broadcast(Node):
@@ -25,11 +36,16 @@ class Broadcast(Node):
         if MISTAKE == "gives-up":
             for peer in self.peers:
                 self.resume(self.insist(peer, 0.05, 3, type="news", items=[value]))
+        elif MISTAKE in ENCODINGS:
+            self.tell(type="packed", items=ENCODINGS[MISTAKE](sorted(self.seen)))
         elif MISTAKE == "bitmap":
             self.tell(type="bits", bits=hex(1 << value))
         elif MISTAKE not in ("replaces", "thread-dies") and (MISTAKE != "full-batches" or len(self.batch) == 16):
             self.tell(type="news", items=self.batch)
             self.batch = []
+
+    async def on_packed(self, body):
+        pass
 
     async def on_bits(self, body):
         self.seen.add(int(body["bits"], 16).bit_length() - 1)

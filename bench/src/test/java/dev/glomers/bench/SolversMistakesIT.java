@@ -1,6 +1,8 @@
 package dev.glomers.bench;
 
 import static dev.glomers.bench.needs.Need.needs;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.cli.Bench;
@@ -8,12 +10,15 @@ import dev.glomers.bench.needs.Need;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The first lines about nodes with the mistakes that solvers make. Numbers depend on timing, so they are left out. */
 final class SolversMistakesIT {
@@ -25,6 +30,55 @@ final class SolversMistakesIT {
     @CsvFileSource(resources = "/nodes/solvers/causes.txt", delimiter = '|', quoteCharacter = '`')
     void theFirstLinesNameTheMistake(
             String workload, String mistake, @Nullable String options, String expected, @TempDir Path directory) {
+        assertFirstLinesHave(expected, run(workload, workload + ".py", mistake, options, directory));
+    }
+
+    @ParameterizedTest(name = "{1}")
+    @CsvFileSource(resources = "/nodes/solvers/lazy.txt", delimiter = '|', quoteCharacter = '`')
+    void aNodeThatSkipsItsTaskPassesWithAWarning(
+            String workload, String shortcut, String options, String expected, @TempDir Path directory) {
+        BenchRun run = run(workload, "lazy.py", shortcut, options, directory);
+
+        assertEquals(Bench.VALID, run.exitCode(), run::toString);
+        assertFirstLinesHave(expected, run);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "broadcast, plain",
+        "broadcast, hex",
+        "broadcast, on-write",
+        "g-counter, plain",
+        "g-counter, hex",
+        "g-counter, on-write"
+    })
+    void aNodeThatIsSilentAfterAPartitionIsToldToUseATimer(String workload, String variant, @TempDir Path directory) {
+        BenchRun run = run(
+                workload,
+                "no_timer.py",
+                variant,
+                "--node-count 3 --time-limit 3 --rate 20 --nemesis partition",
+                directory);
+
+        assertFirstLinesHave("sent nothing to n# for # s after the network had healed", run);
+        assertFirstLinesHave("on a timer", run);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"json", "csv", "base64", "mask", "floats", "gaps"})
+    void aValueInAnotherEncodingIsNotCalledUnsent(String encoding, @TempDir Path directory) {
+        BenchRun run = run("broadcast", "broadcast.py", "drops-" + encoding, "--rate 60", directory);
+
+        assertEquals(Bench.INVALID, run.exitCode(), run::toString);
+        assertFalse(
+                Pattern.compile("no (other )?node|no message|never (arrived|received)")
+                        .matcher(run.console())
+                        .find(),
+                run::toString);
+    }
+
+    private static BenchRun run(
+            String workload, String node, String mistake, @Nullable String options, Path directory) {
         needs(Need.PYTHON, Need.VIRTUAL_TIME);
 
         List<String> words = new ArrayList<>(List.of("test", "-w", workload));
@@ -37,9 +91,11 @@ final class SolversMistakesIT {
                 words.addAll(tuple);
             }
         }
-        words.addAll(List.of("--bin", NODES.resolve(workload + ".py").toString(), "--", mistake));
+        words.addAll(List.of("--bin", NODES.resolve(node).toString(), "--", mistake, directory.toString()));
+        return BenchRun.of(directory, words);
+    }
 
-        BenchRun run = BenchRun.of(directory, words);
+    private static void assertFirstLinesHave(String expected, BenchRun run) {
 
         String said = run.told()
                 .dropWhile(line -> run.exitCode() == Bench.VALID && !line.startsWith("Warning: "))

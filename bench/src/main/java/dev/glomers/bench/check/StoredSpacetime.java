@@ -1,14 +1,17 @@
 package dev.glomers.bench.check;
 
+import dev.glomers.bench.explain.Cost;
+import dev.glomers.bench.explain.causes.Costs;
 import dev.glomers.bench.explain.causes.MessageCauses;
 import dev.glomers.bench.nemesis.Fault;
-import dev.glomers.bench.picture.Costs;
 import dev.glomers.bench.picture.MessageJournal;
 import dev.glomers.bench.picture.Spacetime;
 import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.support.EdnJson;
 import dev.glomers.bench.support.store.NetJournal;
 import dev.glomers.bench.support.store.TestMap;
+import dev.glomers.bench.workload.Topology;
+import dev.glomers.checkers.ResultMap;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnException;
@@ -23,6 +26,7 @@ import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.checkers.picture.Finding;
 import dev.glomers.checkers.picture.Scene;
 import dev.glomers.checkers.stored.StoredResults;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.wire.Json;
 import dev.glomers.wire.Message;
 import java.io.IOException;
@@ -48,6 +52,9 @@ import tools.jackson.databind.node.ObjectNode;
 public final class StoredSpacetime {
     /** For this number of ops of a type, it is certain that they belong to the first messages of that type. */
     private static final int SURE = 10;
+
+    /** An op sends its request within this time. */
+    private static final long SEND_DELAY_NANOS = 1_000_000_000;
 
     private static final Keyword BENCH = Keyword.of("bench");
 
@@ -94,7 +101,7 @@ public final class StoredSpacetime {
                         .orElse(""));
     }
 
-    private static List<String> costsOfMessages(Path store) throws IOException {
+    private static List<Cost> costsOfMessages(Path store) throws IOException {
         Optional<Path> file = StoreFile.history(store);
         List<NetJournal.Event> events = file.isEmpty() ? List.of() : NetJournal.events(store);
         if (file.isEmpty() || events.isEmpty()) {
@@ -102,8 +109,11 @@ public final class StoredSpacetime {
         }
         History history = HistoryFile.read(file.get(), "history.edn");
         Object results = Edn.read(store.resolve("results.edn"));
+        Topology topology = TestMap.read(store)
+                .flatMap(test -> Topology.of(ResultMap.name(Edn.at(test.entries(), "topology"))))
+                .orElse(Topology.GRID);
         return scene(store, history)
-                .map(scene -> Costs.of(scene, journal(events, history), results))
+                .map(scene -> Costs.of(scene, journal(events, history), results, topology))
                 .orElse(List.of());
     }
 
@@ -146,7 +156,18 @@ public final class StoredSpacetime {
                 journal.received(known);
             }
         }
+        // Only the beginning of a large journal is read, and a store may have none.
+        if (events.isEmpty()
+                || history.clientOps()
+                        .anyMatch(op -> op.type() == OpType.INVOKE && op.timeNanos() > now[0] + SEND_DELAY_NANOS)) {
+            journal.markIncomplete();
+        }
         return journal;
+    }
+
+    /** The messages of a test on Maelstrom. */
+    public static MessageJournal journal(Path store, History history) {
+        return journal(NetJournal.events(store), history);
     }
 
     /**
@@ -187,10 +208,16 @@ public final class StoredSpacetime {
 
     /** What {@link #addTo} wrote into this results.edn. */
     public static List<String> costs(Path results) {
+        return storedCosts(results).stream()
+                .map(cost -> Sentences.onOneLine(cost.text()))
+                .toList();
+    }
+
+    private static List<Cost> storedCosts(Path results) {
         try {
             return Files.isRegularFile(results)
                             && Edn.at(Edn.read(results), BENCH.name(), "costs") instanceof Collection<?> all
-                    ? all.stream().map(String::valueOf).toList()
+                    ? all.stream().map(Cost::ofEdn).toList()
                     : List.of();
         } catch (IOException | EdnException e) {
             return List.of();
@@ -198,8 +225,8 @@ public final class StoredSpacetime {
     }
 
     /** The same for the store of any test. For one with the real Maelstrom, they come from its messages. */
-    public static List<String> costsOfStore(Path store) {
-        List<String> known = costs(store.resolve("results.edn"));
+    public static List<Cost> costsOfStore(Path store) {
+        List<Cost> known = storedCosts(store.resolve("results.edn"));
         try {
             return known.isEmpty() ? costsOfMessages(store) : known;
         } catch (IOException | RuntimeException e) {

@@ -254,8 +254,11 @@ public final class StoredRun {
             texts.addAll(HistoryWarnings.of(history.get()));
             if (results.valid().orElse(true)) {
                 texts.addAll(ErrorReplies.of(history.get(), false));
-                scene.flatMap(known ->
-                                UndoneTasks.replication(known, VerdictText.hasNoServerMessages(results.entries())))
+                scene.flatMap(known -> UndoneTasks.inHistory(known, VerdictText.hasNoServerMessages(results.entries())))
+                        .ifPresent(warnings::add);
+                scene.filter(any -> results.valid().isPresent())
+                        .flatMap(known -> UndoneTasks.inMessages(
+                                known, () -> StoredSpacetime.journal(store.orElseThrow(), known.history())))
                         .ifPresent(warnings::add);
             }
             store.flatMap(directory -> Recheck.history(directory, history))

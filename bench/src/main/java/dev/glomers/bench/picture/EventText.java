@@ -172,4 +172,17 @@ final class EventText {
     static JsonNode body(Packet packet) {
         return decoded(packet).map(Message::body).orElseGet(Json::object);
     }
+
+    /** The list or object that a string holds as JSON. Any other value stays as it is. */
+    static JsonNode unquoted(JsonNode value) {
+        if (!value.isString()
+                || !(value.stringValue().startsWith("[") || value.stringValue().startsWith("{"))) {
+            return value;
+        }
+        try {
+            return Json.parse(value.stringValue());
+        } catch (IllegalArgumentException e) {
+            return value;
+        }
+    }
 }

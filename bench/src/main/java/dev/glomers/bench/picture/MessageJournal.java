@@ -21,6 +21,7 @@ public final class MessageJournal implements NetworkLog {
     private long startNanos;
     private long bytes;
     private long unseen;
+    private boolean isCut;
     /** Each packet knows its position. If a fault duplicates a packet, it arrives twice. */
     private final List<Message> messages = new ArrayList<>();
 
@@ -127,6 +128,16 @@ public final class MessageJournal implements NetworkLog {
         } else if (message != null) {
             events.add(new Event(message, false, timeNanos));
         }
+    }
+
+    /** Notes that the source of the messages ends before the test does. */
+    public void markIncomplete() {
+        isCut = true;
+    }
+
+    /** Whether this has all messages of the test. */
+    public boolean isComplete() {
+        return unseen == 0 && !isCut;
     }
 
     private boolean isFull() {

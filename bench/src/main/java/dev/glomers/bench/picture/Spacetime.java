@@ -315,12 +315,18 @@ public final class Spacetime {
     private static Map<Finding, ValueStory> followed(
             Scene scene, MessageJournal journal, List<LogLine> lines, List<Finding> findings) {
         Map<Finding, ValueStory> stories = new LinkedHashMap<>();
+        Legibility legibility = new Legibility(scene, journal);
         findings.stream()
                 .filter(finding -> finding.missing().isPresent())
                 .limit(MAX_STORIES)
                 .forEach(finding -> stories.put(
                         finding,
-                        new ValueStory(scene, journal, lines, finding.missing().get())));
+                        new ValueStory(
+                                scene,
+                                journal,
+                                legibility,
+                                lines,
+                                finding.missing().get())));
         return stories;
     }
 

@@ -79,7 +79,8 @@ public final class ValueMessages {
      * The message by which each node or service first got the value. The carriers are in the order in which they were
      * sent. The origin had the value first, at {@code originNanos}. Messages after {@code endNanos} don't count.
      */
-    static Map<String, Message> arrivals(List<Message> carriers, String origin, long originNanos, long endNanos) {
+    public static Map<String, Message> arrivals(
+            List<Message> carriers, String origin, long originNanos, long endNanos) {
         Map<String, Message> arrivals = new LinkedHashMap<>();
         for (Message message : carriers) {
             String dest = message.dest();
@@ -240,7 +241,8 @@ public final class ValueMessages {
     }
 
     /** Passes all numbers and texts with their fields. Keys that are numbers or nodes have the same field. */
-    private void walk(JsonNode node, String field, boolean isOfKey, Visitor visitor) {
+    private void walk(JsonNode sent, String field, boolean isOfKey, Visitor visitor) {
+        JsonNode node = EventText.unquoted(sent);
         if (node.isObject()) {
             walkObject(node, field, isOfKey, visitor);
         } else if (node.isArray()) {

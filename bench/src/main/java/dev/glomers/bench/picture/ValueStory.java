@@ -55,12 +55,10 @@ final class ValueStory {
     private final long recordedNanos;
     private final boolean isRecorded;
     private final long slowestNanos;
-    /** The nodes that may have received the value in bytes that the bench can't read. */
-    private final Set<String> possiblyReached;
+    /** The messages that may have carried the value in a form that the bench can't read. */
+    private final List<Message> possibleCarriers;
     /** If the journal has no message between nodes, they may have used sockets that the harness does not see. */
     private final boolean hasPeerMessages;
-    /** What the origin sent to its peers after the request. These packets may contain the value in an encoded form. */
-    private final List<Packet> sentByOrigin;
 
     private final List<Step> steps = new ArrayList<>();
     /** The messages by which other nodes and services got the value. */
@@ -79,7 +77,7 @@ final class ValueStory {
 
     private record Read(String node, Op op, boolean hasValue) {}
 
-    ValueStory(Scene scene, MessageJournal journal, List<LogLine> lines, MissingValue missing) {
+    ValueStory(Scene scene, MessageJournal journal, Legibility legibility, List<LogLine> lines, MissingValue missing) {
         this.scene = scene;
         this.missing = missing;
         boolean isOfProgram =
@@ -97,7 +95,7 @@ final class ValueStory {
         this.recordedNanos =
                 events.isEmpty() ? 0 : events.get(events.size() - 1).timeNanos();
         this.isRecorded = !events.isEmpty()
-                && journal.unseen() == 0
+                && journal.isComplete()
                 && scene.history()
                         .clientOps()
                         .allMatch(op -> op.type() != OpType.INVOKE || op.timeNanos() <= recordedNanos);
@@ -106,19 +104,9 @@ final class ValueStory {
                 .mapToLong(message -> message.receivedNanos() - message.sentNanos())
                 .max()
                 .orElse(0);
-        this.possiblyReached = OpaqueRoutes.reached(scene, journal, missing, messages);
-        List<Message> ofPeers = journal.messages().stream()
-                .filter(message -> !message.packet().involvesClient())
-                .toList();
-        long requestNanos = scene.history()
-                .invocation(missing.added())
-                .orElse(missing.added())
-                .timeNanos();
-        this.hasPeerMessages = !ofPeers.isEmpty();
-        this.sentByOrigin = ofPeers.stream()
-                .filter(message -> message.src().equals(origin) && message.sentNanos() >= requestNanos)
-                .map(Message::packet)
-                .toList();
+        this.possibleCarriers = legibility.possibleCarriers(missing, messages);
+        this.hasPeerMessages = journal.messages().stream()
+                .anyMatch(message -> !message.packet().involvesClient());
         findGaps();
         tell(lines);
     }
@@ -168,7 +156,7 @@ final class ValueStory {
                 .map(Packet::src)
                 .distinct()
                 .toList();
-        return servers.size() == 1 && journal.unseen() == 0 ? servers.get(0) : "the system";
+        return servers.size() == 1 && journal.isComplete() ? servers.get(0) : "the system";
     }
 
     /** When a node or a service first had the value; the largest number if it never did. */
@@ -237,7 +225,7 @@ final class ValueStory {
             }
             tellWithout(
                     without.stream()
-                            .filter(node -> !possiblyReached.contains(node))
+                            .filter(node -> possibleCarriers.stream().noneMatch(message -> message.hasReached(node)))
                             .toList(),
                     lost);
         }
@@ -342,11 +330,9 @@ final class ValueStory {
         if (without.isEmpty() || !hasPeerMessages || missing.key() != null && lost.isEmpty()) {
             return;
         }
-        if (messages.isEmpty() && sentByOrigin.isEmpty()) {
-            add("no message passed it on" + until, null);
-        } else if (messages.isEmpty()) {
-            if (sentByOrigin.stream().noneMatch(Packet::isSegment)) {
-                add("no message to another node contains it as a number or a string" + until, null);
+        if (messages.isEmpty()) {
+            if (possibleCarriers.isEmpty()) {
+                add("no message passed it on" + until, null);
             }
         } else if (lost.isEmpty()) {
             add("no message took it to " + names(without) + until, null);

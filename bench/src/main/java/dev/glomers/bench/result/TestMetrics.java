@@ -1,5 +1,6 @@
 package dev.glomers.bench.result;
 
+import dev.glomers.bench.explain.Cost;
 import dev.glomers.bench.process.load.MachineLoad;
 import dev.glomers.bench.sim.NetworkStats;
 import java.util.List;
@@ -14,10 +15,10 @@ import java.util.Optional;
  * @param costs on what a valid test spent most of its messages and time; empty unless its pictures were drawn
  */
 public record TestMetrics(
-        NetworkStats messages, double nodeCpuSeconds, Optional<MachineLoad> machineLoad, List<String> costs) {
+        NetworkStats messages, double nodeCpuSeconds, Optional<MachineLoad> machineLoad, List<Cost> costs) {
     public static final TestMetrics NONE = new TestMetrics(new NetworkStats(), 0, Optional.empty(), List.of());
 
-    public TestMetrics withCosts(List<String> sentences) {
+    public TestMetrics withCosts(List<Cost> sentences) {
         return new TestMetrics(messages, nodeCpuSeconds, machineLoad, sentences);
     }
 }

@@ -5,6 +5,7 @@ import static dev.glomers.bench.support.Copy.set;
 
 import dev.glomers.bench.check.evidence.TestChecks;
 import dev.glomers.bench.check.evidence.VerdictBasis;
+import dev.glomers.bench.explain.Cost;
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.explain.Explanation.Kind;
 import dev.glomers.bench.explain.Signature;
@@ -312,7 +313,7 @@ public record TestResult(
     }
 
     /** The same result after its pictures were drawn, which can add to the verdict. */
-    public TestResult withAnalysis(Verdict whole, List<String> costs, Optional<VerdictBasis> found) {
+    public TestResult withAnalysis(Verdict whole, List<Cost> costs, Optional<VerdictBasis> found) {
         return copy(
                 this,
                 set(TestResult::verdict).to(Optional.of(whole)),

@@ -165,7 +165,8 @@ final class Findings {
                 && verdict.validity() != Validity.INVALID
                 && nodes.exceptions().nodes().isEmpty()) {
             all.addAll(warningsAboutFailedOps(history, all));
-            UndoneTasks.replication(scene(), messages.servers().sent() == 0).ifPresent(all::add);
+            UndoneTasks.inHistory(scene(), messages.servers().sent() == 0 && !evidence.areServers())
+                    .ifPresent(all::add);
         }
         List<Explanation> ofVerdict = new ArrayList<>();
         InterruptedWork.of(verdict, history, recentLogs).ifPresent(ofVerdict::add);

@@ -43,8 +43,7 @@ class LostValuesIT {
         stories.forEach(story -> assertTrue(STORY.matcher(story).matches(), story));
         String expected = switch (mutant.name()) {
             case "sends once only" -> " (lost: the network dropped messages); no other node received it; missing";
-            case "acknowledges what it does not keep" ->
-                "; no message to another node contains it as a number or a string; missing in all reads";
+            case "acknowledges what it does not keep" -> "; no message passed it on; missing in all reads";
             case "a node that does not listen" -> "; n2 received it at 0.98 s; missing in n2's reads";
             default -> "";
         };

@@ -56,7 +56,7 @@ class ValueStoryTest {
                 .orElseThrow();
         Scene scene = new Scene("demo", "", List.of("n0", "n1", "n2"), 3, Fault.kinds(), history);
         MissingValue missing = new MissingValue(key, value, added, missed ? Optional.of(last) : Optional.empty());
-        return new ValueStory(scene, journal, lines, missing).words();
+        return new ValueStory(scene, journal, new Legibility(scene, journal), lines, missing).words();
     }
 
     @Test
@@ -111,8 +111,7 @@ class ValueStoryTest {
         send(1200, "n0", "n1", "{\"type\":\"beat\",\"seq\":2,\"in_reply_to\":2}");
         send(6000, "n0", "n1", "{\"type\":\"beat\",\"seq\":3}");
         assertEquals(
-                "What happened to 2: n0 acknowledged it at 1.01 s; no message to another node contains it as a number or a string; missing in n1's reads from"
-                        + " 5.01 s on.",
+                "What happened to 2: n0 acknowledged it at 1.01 s; missing in n1's reads from" + " 5.01 s on.",
                 story(null, 2L, false));
     }
 
@@ -125,8 +124,7 @@ class ValueStoryTest {
         send(2100, "n0", "n1", "{\"type\":\"beat\",\"round\":2}");
         send(6000, "n0", "n1", "{\"type\":\"beat\",\"round\":3}");
         assertEquals(
-                "What happened to 2: n0 acknowledged it at 1.01 s; no message to another node contains it as a number or a string; missing in n1's reads from"
-                        + " 5.01 s on.",
+                "What happened to 2: n0 acknowledged it at 1.01 s; missing in n1's reads from" + " 5.01 s on.",
                 story(null, 2L, false));
     }
 

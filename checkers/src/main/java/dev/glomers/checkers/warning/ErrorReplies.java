@@ -99,6 +99,11 @@ public final class ErrorReplies {
                 .toList();
     }
 
+    /** Whether a node answered this op with an error message. */
+    public static boolean isIn(Op completion) {
+        return Reply.of(completion).isPresent();
+    }
+
     private static boolean isOutageWithoutFault(List<Reply> group, History history) {
         if (!OF_OUTAGES.contains(group.get(0).name) || !history.nemesisOps().isEmpty()) {
             return false;

@@ -152,7 +152,7 @@ class ExplanationsIT {
     void aNodeThatNeverRetransmitsIsToldToDoSo() throws IOException {
         String screen = runChallenge("3c", node("never-resends-blamed-on-answer"));
 
-        assertSays(screen, " once, but it never arrived.\n    Fix: send it again until n");
+        assertSays(screen, " once, but it never arrived.\n    Fix: send it again on a timer, until n");
     }
 
     @Test
@@ -160,7 +160,10 @@ class ExplanationsIT {
         String options = "{node-count: 2, time-limit: 2, rate: 10, nemesis: partition, nemesis-interval: 0.5}";
         String screen = run("broadcast", node("harmless-error-hides-the-cause"), options);
 
-        assertSays(screen, " once, but it never arrived.\n    Fix: send it again until n", "logged an error: KeyError");
+        assertSays(
+                screen,
+                " once, but it never arrived.\n    Fix: send it again on a timer, until n",
+                "logged an error: KeyError");
         assertTrue(screen.indexOf("never arrived") < screen.indexOf("KeyError"), screen);
         assertOmits(screen, "correct the key");
     }

@@ -24,7 +24,7 @@ record BlockedNodes(Scene scene, MessageJournal journal) {
 
     Optional<Sentences> advice() {
         SortedMap<String, String> waitsFor = waitsFor();
-        if (waitsFor.isEmpty()) {
+        if (waitsFor.isEmpty() || !journal.isComplete()) {
             return Optional.empty();
         }
         for (Map.Entry<String, String> wait : waitsFor.entrySet()) {

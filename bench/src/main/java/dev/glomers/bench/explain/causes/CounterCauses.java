@@ -2,6 +2,7 @@ package dev.glomers.bench.explain.causes;
 
 import dev.glomers.bench.picture.MessageJournal;
 import dev.glomers.bench.picture.MessageJournal.Message;
+import dev.glomers.checkers.Lazy;
 import dev.glomers.checkers.text.Sentences;
 import java.math.BigInteger;
 import java.util.List;
@@ -68,7 +69,25 @@ final class CounterCauses {
                 .or(this::overwrittenShare)
                 .or(this::fallingRead)
                 .or(this::inflatedRead)
-                .or(this::missingTotal);
+                .or(this::missingTotal)
+                .or(() -> mayBeTooHigh && adds.onlyGrow() ? Optional.empty() : silentSender());
+    }
+
+    private Optional<Sentences> silentSender() {
+        // A node that ignores what does arrive has another mistake.
+        if (!traffic.isComplete() || (!replay.fields().isEmpty() && replay.matches("", List.of(), BigInteger::add))) {
+            return Optional.empty();
+        }
+        return Silence.before(traffic, wrong.span())
+                .map(silence -> silence.explain(
+                        "%s read %s, when clients had added %s".formatted(node, shown(wrong), adds.sum())));
+    }
+
+    private List<Message> encodedSince(long timeNanos) {
+        return traffic.betweenNodes().stream()
+                .filter(message -> message.sentNanos() >= timeNanos)
+                .filter(traffic.legibility()::isEncoded)
+                .toList();
     }
 
     /** Counts all requests, since those without a response may have been applied. */
@@ -167,7 +186,8 @@ final class CounterCauses {
                     .filter(message ->
                             message.sentNanos() >= last.fromNanos() && NestedNumbers.contains(message.body(), total))
                     .toList();
-            Trail trail = new Trail(traffic, "a sum of " + total, last, carriers);
+            Trail trail = new Trail(
+                    traffic, "a sum of " + total, last, carriers, new Lazy<>(() -> encodedSince(last.fromNanos())));
             boolean hasStopped = traffic.betweenNodes().stream()
                     .noneMatch(message -> message.src().equals(origin) && message.sentNanos() >= last.fromNanos());
             boolean isShown = carriers.isEmpty()

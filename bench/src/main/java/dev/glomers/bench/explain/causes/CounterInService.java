@@ -34,7 +34,9 @@ final class CounterInService {
                 .filter(access -> access.isRead() || access.isCas())
                 .forEach(access -> read.add(access.register()));
         services.all().stream()
-                .filter(access -> access.isChange() && !access.value().isString())
+                .filter(access -> access.isChange()
+                        && (access.value().isNumber()
+                                || !NestedNumbers.byField(access.value()).isEmpty()))
                 .filter(access -> read.isEmpty() || read.contains(access.register()))
                 .forEach(access -> sums.put(access.register(), access));
     }

@@ -45,11 +45,16 @@ record CounterMerges(TestTraffic traffic, String node, Additions adds, CounterRe
         boolean isOneNumber = inputs.stream()
                 .allMatch(
                         input -> input.numbers().getOrDefault(field, List.of()).size() == 1);
-        if (isOneNumber && replay.matches(field, inputs, BigInteger::max)) {
+        boolean mayKeepLarger = isOneNumber && replay.matches(field, inputs, BigInteger::max);
+        boolean mayReplace = isOneNumber && replay.matches(field, inputs, (own, other) -> other);
+        if (mayKeepLarger && mayReplace) {
+            return merges("takes over the total in a " + type + ", which drops its own additions");
+        }
+        if (mayKeepLarger) {
             return merges(
                     "keeps the larger of its own total and that in a " + type + ", which drops concurrent additions");
         }
-        if (isOneNumber && replay.matches(field, inputs, (own, other) -> other)) {
+        if (mayReplace) {
             return merges("replaces its total by that in each " + type + ", which drops its own additions");
         }
         List<Input> distinct = firstOfEach(inputs, input -> input.src() + input.content());
@@ -144,7 +149,12 @@ record CounterMerges(TestTraffic traffic, String node, Additions adds, CounterRe
                 traffic,
                 "an addition of " + input.amount(field),
                 new Span(input.src(), sentNanos, sentNanos),
-                carriers);
+                carriers,
+                () -> traffic.between(input.src(), node)
+                        .filter(message -> message.sentNanos() >= sentNanos
+                                && !message.type().equals(input.message().type()))
+                        .filter(traffic.legibility()::isEncoded)
+                        .toList());
     }
 
     /** Finds a node of whose additions too few have arrived, and the first message with one that was lost. */
@@ -182,10 +192,13 @@ record CounterMerges(TestTraffic traffic, String node, Additions adds, CounterRe
                     && losses > 0
                     && applied.size() == replay.with(field).size()
                     && traffic.isComplete()) {
-                return Optional.of(Sentences.withHint(
-                        "%s acknowledged additions of %s in all, but only %s reached %s: %s of its messages with them were lost"
-                                .formatted(src, added, arrived, node, losses),
-                        "send each addition again until it is acknowledged, and count it only once"));
+                String shortfall = "%s acknowledged additions of %s in all, but only %s reached %s"
+                        .formatted(src, added, arrived, node);
+                return Silence.find(traffic, src, node, 0, Long.MAX_VALUE)
+                        .map(silence -> silence.explain(shortfall))
+                        .or(() -> Optional.of(Sentences.withHint(
+                                shortfall + ": " + losses + " of its messages with them were lost",
+                                "send each addition again until it is acknowledged, and count it only once")));
             }
         }
         return Optional.empty();

@@ -3,6 +3,7 @@ package dev.glomers.bench.explain.causes;
 import dev.glomers.bench.picture.MessageJournal.Message;
 import dev.glomers.bench.picture.Outage;
 import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.text.Sentences;
 import dev.glomers.wire.ErrorCode;
 import java.util.Comparator;
@@ -83,7 +84,7 @@ record FailedRequests(TestTraffic traffic) {
                 .filter(lost -> isAwaited(lost, function))
                 .map(lost -> Sentences.withHint(
                         "%s, after its %s to %s was lost".formatted(failure, TestTraffic.typeOf(lost), lost.dest()),
-                        "to stay available in a partition, answer without waiting for another node"));
+                        "to stay available when messages are lost, answer without waiting for another node"));
     }
 
     /** Whether requests for which the node sent such a message succeeded only after it had heard from a node. */
@@ -102,7 +103,25 @@ record FailedRequests(TestTraffic traffic) {
                 .toList();
         long awaited = alike.stream().filter(traffic::hasHeard).count();
         // Messages of a timer coincide with no request.
-        return alike.isEmpty() ? successes.size() < MAX_COMPARED : awaited >= MIN_SHARE * alike.size();
+        return alike.isEmpty()
+                ? successes.size() < MAX_COMPARED && failsOnlyAfterLosses(function)
+                : awaited >= MIN_SHARE * alike.size();
+    }
+
+    /** If such a request also failed while no message was lost, the losses are a coincidence. */
+    private boolean failsOnlyAfterLosses(String function) {
+        NavigableSet<Long> losses = traffic.betweenNodes().stream()
+                .filter(message -> !message.isReceived())
+                .map(Message::sentNanos)
+                .collect(Collectors.toCollection(TreeSet::new));
+        // A node that blocks on a lost message fails all later requests, so only those of nodes that still work count.
+        return traffic.clientOps()
+                .filter(op -> op.f().equals(function) && (op.type() == OpType.FAIL || op.type() == OpType.INFO))
+                .limit(MAX_COMPARED)
+                .map(op -> Span.of(op, traffic.scene()))
+                .filter(span -> losses.subSet(span.fromNanos(), true, span.toNanos(), true)
+                        .isEmpty())
+                .noneMatch(span -> traffic.journal().messages().stream().anyMatch(span::hasSent));
     }
 
     private Optional<Sentences> endlessRetries(Span span, String function) {

@@ -105,7 +105,7 @@ record IdCauses(TestTraffic traffic, AnsweredRequest first, AnsweredRequest seco
                 && ids.subList(start, ids.size() - period).equals(ids.subList(start + period, ids.size()))) {
             return period == 1
                     ? because(
-                            ", and no other id from then on",
+                            ", and no other id from then on" + traffic.recordedPart(),
                             "check that the counter is kept, and grows with each request")
                     : because(
                             ". Its ids start over after every " + period + " requests",

@@ -94,8 +94,8 @@ record PollCauses(TestTraffic traffic, KafkaCalls log) {
         }
         if (neverReturnRequestedOffset() && poll.from() == send.offset() && poll.skips(send)) {
             return Optional.of(Sentences.withHint(
-                    "%s without the message at that offset. No poll returned the offset that it asked for"
-                            .formatted(poll.name()),
+                    "%s without the message at that offset. No poll%s returned the offset that it asked for"
+                            .formatted(poll.name(), traffic.recordedPart()),
                     "a poll includes the requested offset, so compare with >= instead of >"));
         }
         List<KeyAccess> attempts = attemptsToStore(send);
@@ -189,7 +189,8 @@ record PollCauses(TestTraffic traffic, KafkaCalls log) {
         // If the nodes share other messages, they may do so in a form that cannot be followed.
         if (!trail.hasReached(poll.node())
                 && trail.carriers().isEmpty()
-                && log.polls.stream().anyMatch(this::hasMessageOfOtherNode)) {
+                && (!trail.possibleCarriers().get().isEmpty()
+                        || log.polls.stream().anyMatch(this::hasMessageOfOtherNode))) {
             return Optional.of(new Sentences(poll.without(send) + ", which " + send.node() + " acknowledged", ""));
         }
         boolean isLate = poll.skips(send)

@@ -1,7 +1,6 @@
 package dev.glomers.bench.explain.causes;
 
 import dev.glomers.bench.picture.MessageJournal.Message;
-import dev.glomers.bench.picture.OpaqueRoutes;
 import dev.glomers.bench.sim.Seconds;
 import dev.glomers.checkers.ResultMap;
 import dev.glomers.checkers.history.Op;
@@ -34,7 +33,12 @@ record SetCauses(TestTraffic traffic, List<MissingValue> lost) {
         return first(this::forgotten)
                 .or(() -> first(missing -> missed(missing, true)).filter(any -> areValuesVisible()))
                 .or(this::abandoned)
-                .or(() -> first(missing -> missed(missing, false)).filter(any -> areValuesVisible()));
+                .or(() -> first(missing -> missed(missing, false)).filter(any -> areValuesVisible()))
+                .or(() -> first(missing -> lastReadsWithout(missing)
+                        .flatMap(reader -> Silence.before(traffic, reader).stream())
+                        .findFirst()
+                        .map(silence ->
+                                silence.explain(silence.dest() + " answered a read without " + missing.value()))));
     }
 
     private Optional<Sentences> first(Function<MissingValue, Optional<Sentences>> explain) {
@@ -150,7 +154,7 @@ record SetCauses(TestTraffic traffic, List<MissingValue> lost) {
                         .map(cause -> !hasArrived && hasRoute(missing, reader)
                                 ? Sentences.withHint(
                                         cause.cause(),
-                                        "other values got there, so look for ones that stay in a batch, or count as sent too early")
+                                        "other values got there, so flush batches on a timer, and do not count a value as sent too early")
                                 : cause));
     }
 
@@ -167,7 +171,7 @@ record SetCauses(TestTraffic traffic, List<MissingValue> lost) {
                         && span(op).node().equals(origin));
     }
 
-    /** Whether values that got to other nodes can be seen on their way, unlike those in ranges, bitmaps or files. */
+    /** Whether values that got to other nodes can be seen on their way, unlike those in files or unseen sockets. */
     private boolean areValuesVisible() {
         return near(lost.get(0)).allMatch(element -> {
             Trail trail = trail(element);
@@ -196,7 +200,7 @@ record SetCauses(TestTraffic traffic, List<MissingValue> lost) {
         Optional<Sentences> afterResponse = Optional.empty();
         for (MissingValue missing : lost) {
             Trail trail = trail(missing);
-            Set<String> unsure = OpaqueRoutes.reached(traffic.scene(), traffic.journal(), missing, trail.carriers());
+            Set<String> unsure = new TreeSet<>();
             lastReads(missing)
                     .filter(read -> shows(read, missing))
                     .forEach(read -> unsure.add(span(read).node()));
@@ -212,7 +216,7 @@ record SetCauses(TestTraffic traffic, List<MissingValue> lost) {
             String type = TestTraffic.shown(response.get().type());
             String end = "%s did not send it again after a %s from %s".formatted(last.src(), type, last.dest());
             afterResponse = afterResponse.or(() -> Optional.of(Sentences.withHint(
-                    loss.cause() + ". " + end,
+                    Sentences.firstSentence(Sentences.sentence(loss.cause())) + " " + end,
                     "if that response ended the retries, let it acknowledge only the values in its request")));
         }
         return afterResponse;

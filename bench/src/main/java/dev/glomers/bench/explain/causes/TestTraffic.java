@@ -1,9 +1,11 @@
 package dev.glomers.bench.explain.causes;
 
+import dev.glomers.bench.picture.Legibility;
 import dev.glomers.bench.picture.MessageJournal;
 import dev.glomers.bench.picture.MessageJournal.Message;
 import dev.glomers.bench.picture.Outage;
 import dev.glomers.bench.sim.Packet;
+import dev.glomers.bench.sim.Seconds;
 import dev.glomers.checkers.Lazy;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.picture.Scene;
@@ -24,6 +26,7 @@ final class TestTraffic {
 
     private final Scene scene;
     private final MessageJournal journal;
+    private final Legibility legibility;
     private final List<Message> betweenNodes;
     private final Supplier<List<AnsweredRequest>> ofClients;
     private final Supplier<KeyValueLog> services;
@@ -31,6 +34,7 @@ final class TestTraffic {
     TestTraffic(Scene scene, MessageJournal journal) {
         this.scene = scene;
         this.journal = journal;
+        this.legibility = new Legibility(scene, journal);
         this.betweenNodes = journal.messages().stream()
                 .filter(message -> scene.nodes().contains(message.src()))
                 .filter(message -> scene.nodes().contains(message.dest()))
@@ -69,6 +73,10 @@ final class TestTraffic {
 
     MessageJournal journal() {
         return journal;
+    }
+
+    Legibility legibility() {
+        return legibility;
     }
 
     List<Message> betweenNodes() {
@@ -125,14 +133,31 @@ final class TestTraffic {
     }
 
     boolean isComplete() {
-        return journal.unseen() == 0;
+        return journal.isComplete();
     }
 
     /** Until when all messages are known. */
     long recordedNanos() {
-        return isComplete()
-                ? scene.endNanos()
+        if (isComplete()) {
+            return scene.endNanos();
+        }
+        return journal.events().isEmpty()
+                ? 0
                 : journal.events().get(journal.events().size() - 1).timeNanos();
+    }
+
+    /** The words that limit a statement about all messages to those that are known. */
+    String recordedPart() {
+        return isComplete() ? "" : " in the first " + Seconds.shown(recordedNanos());
+    }
+
+    /** When the last fault before this time ended. It is the time itself during a fault, and 0 without any. */
+    long healedNanos(long timeNanos) {
+        return scene.faultIntervals().stream()
+                .filter(fault -> fault.startNanos() < timeNanos)
+                .mapToLong(fault -> Math.min(timeNanos, fault.stopNanos(timeNanos)))
+                .max()
+                .orElse(0);
     }
 
     /** Whether the node has lost its memory between these times. */

@@ -5,12 +5,15 @@ import dev.glomers.bench.picture.Outage;
 import dev.glomers.bench.picture.ValueMessages;
 import dev.glomers.bench.sim.Seconds;
 import dev.glomers.bench.support.Enumeration;
+import dev.glomers.checkers.Lazy;
 import dev.glomers.checkers.picture.MissingValue;
 import dev.glomers.checkers.text.Sentences;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The way of one acknowledged value between the nodes, in any workload.
@@ -18,14 +21,25 @@ import java.util.function.Predicate;
  * @param value names it: {@code 7}, {@code an addition of 3}, {@code message 4 of key 9}
  * @param origin the request in which a node got it from a client
  * @param carriers the messages that contain it, in the order in which they were sent
+ * @param possibleCarriers the messages that may contain it in an unreadable form. They rule out any claim that it was not sent
  */
-record Trail(TestTraffic traffic, String value, Span origin, List<Message> carriers) {
+record Trail(
+        TestTraffic traffic,
+        String value,
+        Span origin,
+        List<Message> carriers,
+        Supplier<List<Message>> possibleCarriers) {
     /** A node that has not sent a value again for so long has given up. */
     static final long GIVE_UP_NANOS = 5_000_000_000L;
 
     static Trail of(TestTraffic traffic, String value, MissingValue written) {
         List<Message> carriers = ValueMessages.of(traffic.scene(), traffic.betweenNodes(), written);
-        return new Trail(traffic, value, Span.of(written.added(), traffic.scene()), carriers);
+        return new Trail(
+                traffic,
+                value,
+                Span.of(written.added(), traffic.scene()),
+                carriers,
+                new Lazy<>(() -> traffic.legibility().possibleCarriers(written, carriers)));
     }
 
     /** The message that first brought the value to a node. */
@@ -39,20 +53,27 @@ record Trail(TestTraffic traffic, String value, Span origin, List<Message> carri
         return node.equals(origin.node()) || arrival(node).isPresent();
     }
 
+    private Stream<Message> possibleCarriersTo(String node) {
+        return possibleCarriers.get().stream().filter(message -> message.dest().equals(node));
+    }
+
+    private boolean mayHaveReached(Span reader) {
+        return possibleCarriersTo(reader.node())
+                .anyMatch(message -> message.isReceived() && message.receivedNanos() <= reader.fromNanos());
+    }
+
     /** Explains why a node answered a request without the value. */
     Optional<Sentences> missedBy(Span reader, String request) {
         String node = reader.node();
         if (!hasReached(node)) {
-            return lastLoss(dest -> true).map(this::neverArrived).or(() -> neverSent(node, request));
+            return possibleCarriersTo(node).findAny().isPresent()
+                    ? Optional.empty()
+                    : lastLoss(dest -> true).map(this::neverArrived).or(() -> neverSent(node, request));
         }
         Optional<Message> arrival = arrival(node).filter(any -> !node.equals(origin.node()));
         long sinceNanos = arrival.map(Message::receivedNanos).orElse(origin.toNanos());
         if (sinceNanos > reader.fromNanos()) {
-            String without = "%s answered a %s without %s, which ".formatted(node, request, value);
-            String delay = Seconds.gap(sinceNanos - reader.fromNanos());
-            return arrival.map(TestTraffic::nameOf)
-                    .map(late ->
-                            Sentences.withHint(without + late + " brought only " + delay + " after that request", ""));
+            return arrival.filter(any -> !mayHaveReached(reader)).map(late -> tooLate(late, reader, request));
         }
         String got = arrival.map(message -> node + " received " + value + " in " + TestTraffic.nameOf(message))
                 .orElse(node + " acknowledged " + value);
@@ -68,10 +89,33 @@ record Trail(TestTraffic traffic, String value, Span origin, List<Message> carri
                         : ""));
     }
 
+    private Sentences tooLate(Message late, Span reader, String request) {
+        String without = "%s answered a %s without %s".formatted(reader.node(), request, value);
+        String delay = Seconds.gap(late.receivedNanos() - reader.fromNanos());
+        return silenceBefore(late)
+                .map(silence -> silence.explain(without))
+                .orElse(Sentences.withHint(
+                        "%s, which %s brought only %s after that request"
+                                .formatted(without, TestTraffic.nameOf(late), delay),
+                        ""));
+    }
+
+    /** Follows the value back from this message, to a node that had kept it for a long time. */
+    private Optional<Silence> silenceBefore(Message message) {
+        boolean isOfOrigin = message.src().equals(origin.node());
+        Optional<Message> source =
+                arrival(message.src()).filter(earlier -> !isOfOrigin && earlier.number() < message.number());
+        long heldNanos =
+                source.map(Message::receivedNanos).orElse(isOfOrigin ? origin.fromNanos() : message.sentNanos());
+        return Silence.find(traffic, message.src(), message.dest(), heldNanos, message.sentNanos())
+                .or(() -> source.flatMap(this::silenceBefore));
+    }
+
     /** The last message with the value to one of these nodes that never got it, if its sender then gave up. */
     Optional<Message> lastLoss(Predicate<String> isWanted) {
         List<String> unreached = traffic.scene().nodes().stream()
                 .filter(node -> isWanted.test(node) && !hasReached(node))
+                .filter(node -> possibleCarriersTo(node).findAny().isEmpty())
                 .toList();
         // TCP retransmits by itself, and a server has its own rules for replication.
         return carriers.stream()
@@ -88,18 +132,20 @@ record Trail(TestTraffic traffic, String value, Span origin, List<Message> carri
                 .filter(each -> each.src().equals(src) && each.dest().equals(dest))
                 .count();
         String sent = "%s sent %s to %s %s".formatted(src, value, dest, attempts == 1 ? "once" : attempts + " times");
-        String fix = "send it again until " + dest + " has acknowledged it";
-        return traffic.isComplete()
-                ? new Sentences(sent + ", but it never arrived", fix)
-                : Sentences.withHint(sent + recordedPart() + ", but it never arrived", fix);
-    }
-
-    private String recordedPart() {
-        return traffic.isComplete() ? "" : " in the first " + Seconds.shown(traffic.recordedNanos());
+        String cause = sent + traffic.recordedPart() + ", but it never arrived";
+        Optional<Silence> silence = Silence.find(traffic, src, dest, last.sentNanos(), Long.MAX_VALUE)
+                .filter(Silence::isAfterLoss);
+        if (silence.isPresent() && attempts > 1) {
+            cause += ". " + silence.get().words();
+        }
+        String fix = "send it again%s until %s has acknowledged it"
+                .formatted(silence.isPresent() ? " on a timer," : "", dest);
+        return traffic.isComplete() ? new Sentences(cause, fix) : Sentences.withHint(cause, fix);
     }
 
     private Optional<Sentences> neverSent(String node, String request) {
-        if (carriers.stream().anyMatch(message -> !hasReached(message.dest()))
+        if (Stream.concat(carriers.stream(), possibleCarriers.get().stream())
+                        .anyMatch(message -> !hasReached(message.dest()))
                 || traffic.scene().nodes().stream()
                         .anyMatch(holder -> hasReached(holder) && wasDownAfter(holder, origin.fromNanos()))) {
             return Optional.empty();
@@ -110,17 +156,17 @@ record Trail(TestTraffic traffic, String value, Span origin, List<Message> carri
         if (receivers.isEmpty()) {
             return Optional.of(Sentences.withHint(
                     "%s acknowledged %s, but sent it to no other node%s, and %s's %s lacks it"
-                            .formatted(origin.node(), value, recordedPart(), node, request),
+                            .formatted(origin.node(), value, traffic.recordedPart(), node, request),
                     traffic.betweenNodes().isEmpty()
                             ? "tell the other nodes, or keep the data in an auxiliary node such as lin-kv"
-                            : "check that every value is sent, also one that waits in a batch"));
+                            : "check that every value is sent, and flush batches on a timer"));
         }
         boolean isRelayed = carriers.stream()
                 .anyMatch(message ->
                         !message.src().equals(origin.node()) && !message.dest().equals(origin.node()));
         return Optional.of(Sentences.withHint(
                 "%s acknowledged %s, and it reached %s, but no node passed it on to %s%s"
-                        .formatted(origin.node(), value, Enumeration.some(receivers, 3), node, recordedPart()),
+                        .formatted(origin.node(), value, Enumeration.some(receivers, 3), node, traffic.recordedPart()),
                 isRelayed
                         ? "check that each node passes each new value on, over links that connect all nodes"
                         : "pass on the values from other nodes too, or send each value to all nodes"));

@@ -4,13 +4,14 @@ import dev.glomers.bench.check.EvidenceFiles;
 import dev.glomers.bench.check.StoredSpacetime;
 import dev.glomers.bench.check.evidence.StoredBasis;
 import dev.glomers.bench.check.evidence.VerdictBasis;
+import dev.glomers.bench.explain.Cost;
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.explain.Explanation.Kind;
+import dev.glomers.bench.explain.causes.Costs;
 import dev.glomers.bench.explain.causes.MessageCauses;
 import dev.glomers.bench.explain.causes.UndoneTasks;
 import dev.glomers.bench.explain.stacks.PreemptionText;
 import dev.glomers.bench.input.PreparedTest;
-import dev.glomers.bench.picture.Costs;
 import dev.glomers.bench.picture.MessageJournal;
 import dev.glomers.bench.result.ObservedKinds;
 import dev.glomers.bench.result.TestResult;
@@ -149,12 +150,25 @@ final class TestAnalysis {
         List<String> stories = drawSpacetime(scene, result, blames);
         found.addAll(explanations(
                 Kind.STORY, stories.stream().limit(isTraceable ? 1 : 0).toList()));
-        List<String> costs = hasPassed ? Costs.of(scene, journal, judged.results()) : List.of();
+        List<Cost> costs = hasPassed
+                ? Costs.of(
+                        scene,
+                        journal,
+                        judged.results(),
+                        request.plan().settings().load().topology())
+                : List.of();
         Verdict whole = StoredSpacetime.addTo(
                 drawing.map(pictures -> pictures.addTo(judged)).orElse(judged),
-                Edn.map("causes", causes, "followed", stories, "costs", costs));
-        List<Warning> undone =
-                hasPassed ? UndoneTasks.others(scene, journal).stream().toList() : List.of();
+                Edn.map(
+                        "causes",
+                        causes,
+                        "followed",
+                        stories,
+                        "costs",
+                        costs.stream().map(Cost::toEdn).toList()));
+        List<Warning> undone = hasPassed
+                ? UndoneTasks.inMessages(scene, () -> journal).stream().toList()
+                : List.of();
         return result.withAnalysis(whole, costs, Optional.empty()).with(found, undone);
     }
 

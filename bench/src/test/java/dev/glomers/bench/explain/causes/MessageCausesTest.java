@@ -23,6 +23,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each test has the messages of a node with one mistake. */
 final class MessageCausesTest {
@@ -142,6 +144,41 @@ final class MessageCausesTest {
         assertEquals(
                 "n0 sent 7 to n2 once, but it never arrived.\nFix: send it again until n2 has acknowledged it.",
                 cause(true));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'ranges':[[6,8]]",
+                "'runs':[[6,3]]",
+                "'low':6,'high':8",
+                "'all':'BgcI'",
+                "'mask':448",
+                "'all':'6 7 8'"
+            })
+    void aValueThatALaterMessageMayHideIsNotSaidToHaveNeverArrived(String fields) {
+        script.call(1000, 10, OpType.OK, 0, "broadcast", 7L)
+                .call(1100, 10, OpType.OK, 0, "broadcast", 6L)
+                .call(1200, 10, OpType.OK, 0, "broadcast", 8L)
+                .call(20_000, 10, OpType.OK, 2, "read", List.of());
+        lost(1005, "n0", "n2", "'gossip','values':[7]");
+        send(1205, "n0", "n2", "'gossip','values':[6,8]");
+        assertEquals(
+                "n0 sent 7 to n2 once, but it never arrived.",
+                cause(true).lines().findFirst().orElseThrow());
+
+        send(2000, "n0", "n2", "'sync'," + fields);
+        assertEquals("", cause(true));
+    }
+
+    @Test
+    void aNodeIsNotCalledSilentIfTheJournalEndsEarly() {
+        script.call(100, 10, OpType.INFO, 0, "read", null);
+        ask(100, "n0", "lin-kv", 1, "'read','key':'x'", "'read_ok','value':3");
+        send(5000, "c0", "n0", "'read','msg_id':2");
+        journal.markIncomplete();
+
+        assertEquals("", cause(false));
     }
 
     @Test

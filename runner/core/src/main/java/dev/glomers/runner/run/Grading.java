@@ -1,26 +1,29 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.bench.explain.Cost;
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.process.load.MachineLoad;
 import dev.glomers.bench.result.FailureKind;
 import dev.glomers.bench.support.Enumeration;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
-import dev.glomers.checkers.text.Sentences;
 import dev.glomers.runner.archive.CellRecord.ExpectationResult;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CsvText;
 import dev.glomers.runner.archive.Grade;
+import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Expectation;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Compares the result of a test with its expectations. Every command decides here whether a test has passed.
@@ -75,9 +78,29 @@ public record Grading(CellResult result, List<ExpectationResult> results, Grade 
 
         Grade grade = grade(results, result, isExcused);
         if (grade == Grade.MISSED && status == CellStatus.VALID) {
-            misses.addAll(result.test().metrics().costs());
+            result.test().metrics().costs().stream()
+                    .filter(cost -> expectations.stream()
+                            .anyMatch(each -> !check(each, result).met() && explains(cost, each)))
+                    .forEach(cost -> misses.add(cost.text()));
         }
         return new Grading(result, results, grade, misses);
+    }
+
+    private static boolean explains(Cost cost, Expectation missed) {
+        if (!(missed instanceof Expectation.Figure figure)) {
+            return false;
+        }
+        boolean isOfLatency =
+                EnumSet.range(Metric.STABLE_P50, Metric.STABLE_OVER_CUT).contains(figure.of());
+        return switch (cost.subject()) {
+            case ANY -> true;
+            case MESSAGES -> EnumSet.range(Metric.MSGS_PER_OP, Metric.MESSAGES).contains(figure.of());
+            case LATENCY -> isOfLatency;
+            // Wherever a value begins, some node is at least half the longest path away.
+            case DISTANCE ->
+                isOfLatency
+                        && cost.transitMillis() >= figure.limit().bound() * (figure.of() == Metric.STABLE_MAX ? 1 : 2);
+        };
     }
 
     private static ExpectationResult check(Expectation expectation, CellResult result) {
@@ -140,7 +163,8 @@ public record Grading(CellResult result, List<ExpectationResult> results, Grade 
 
     /** Why the test is not valid, and which limits it has missed. */
     public String explanation() {
-        return misses.stream().reduce(result.explanation(), Sentences::more);
+        return CellResult.joined(
+                Stream.concat(Stream.of(result.explanation()), misses.stream()).toList());
     }
 
     /** How the test fails: as its result says, or else by the limits that it misses. */

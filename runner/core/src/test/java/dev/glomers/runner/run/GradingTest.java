@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.explain.Cost;
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.jepsen.NodeLogs;
 import dev.glomers.bench.process.load.MachineLoad;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 
 final class GradingTest {
@@ -49,7 +51,7 @@ final class GradingTest {
         return new Expectation.Figure(metric, Limit.parse(text, metric).orElseThrow());
     }
 
-    private static CellResult valid(Map<String, Double> figures, String... costs) {
+    private static CellResult valid(Map<String, Double> figures, Cost... costs) {
         TestResult test = TestResult.unchecked(Optional.empty(), List.of())
                 .withAnalysis(Verdict.of(Validity.VALID), List.of(costs), Optional.empty());
         return new CellResult(
@@ -105,13 +107,22 @@ final class GradingTest {
 
     @Test
     void aMissedLimitComesWithWhatTheTestSpentMostOn() {
-        String cost = "62 % of the messages between nodes are gossip.";
-        List<Expectation> limit = List.of(limit(Metric.MSGS_PER_OP, "< 30"));
+        Cost[] costs = {
+            new Cost(Cost.Subject.DISTANCE, "Too far.", 800),
+            new Cost(Cost.Subject.MESSAGES, "Too many."),
+            new Cost(Cost.Subject.LATENCY, "Too slow.")
+        };
+        CellResult result = valid(Map.of("msgs-per-op", 31.0, "stable-latency.max", 2100.0), costs);
+        BiFunction<Metric, String, String> said = (metric, bound) ->
+                Grading.of(List.of(limit(metric, bound)), result).explanation();
+
+        assertEquals("", said.apply(Metric.MSGS_PER_OP, "< 32"));
+        assertEquals("msgs-per-op is 31, expected < 30. Too many.", said.apply(Metric.MSGS_PER_OP, "< 30"));
         assertEquals(
-                "msgs-per-op is 31, expected < 30. " + cost,
-                Grading.of(limit, valid(Map.of("msgs-per-op", 31.0), cost)).explanation());
+                "stable-latency.max is 2100 ms, expected < 2 s. Too slow.", said.apply(Metric.STABLE_MAX, "< 2 s"));
         assertEquals(
-                "", Grading.of(limit, valid(Map.of("msgs-per-op", 29.0), cost)).explanation());
+                "stable-latency.max is 2100 ms, expected < 600 ms. Too far. Too slow.",
+                said.apply(Metric.STABLE_MAX, "< 600 ms"));
     }
 
     @Test

@@ -1,7 +1,11 @@
-package dev.glomers.bench.picture;
+package dev.glomers.bench.explain.causes;
 
+import dev.glomers.bench.explain.Cost;
+import dev.glomers.bench.picture.MessageJournal;
 import dev.glomers.bench.picture.MessageJournal.Message;
+import dev.glomers.bench.picture.ValueMessages;
 import dev.glomers.bench.sim.Seconds;
+import dev.glomers.bench.workload.Topology;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
@@ -30,27 +34,36 @@ public record Costs(Scene scene, List<Message> messages) {
     /** Nodes may tell some others twice, such as those whose acknowledgement was lost. */
     private static final double FEW_TIMES = 1.2;
 
-    /** @param judged the results of the test */
-    public static List<String> of(Scene scene, MessageJournal journal, @Nullable Object judged) {
+    /**
+     * @param judged the results of the test
+     * @param topology the one that the test suggested to the nodes of a broadcast
+     */
+    public static List<Cost> of(Scene scene, MessageJournal journal, @Nullable Object judged, Topology topology) {
         Costs costs = new Costs(
                 scene,
                 journal.messages().stream()
                         .filter(message -> !message.packet().involvesClient())
                         .toList());
-        List<String> sentences = new ArrayList<>();
-        if (!costs.messages.isEmpty()) {
-            Map.Entry<String, Integer> type =
-                    costs.most(message -> message.type().split(" ", 2)[0]);
-            sentences.add(costs.commonest(type));
-            Optional<MissingValue> slowest = costs.slowest(judged);
-            // Segments of TCP and UDP don't show which values they contain.
-            if (costs.messages.stream().noneMatch(message -> message.packet().isSegment())) {
-                slowest.flatMap(value -> costs.repetitions(type, journal.unseen() == 0))
-                        .ifPresent(sentences::add);
-            }
-            slowest.flatMap(value -> costs.way(journal, value)).ifPresent(sentences::add);
+        if (costs.messages.isEmpty()) {
+            return List.of();
         }
-        return sentences;
+        Optional<Overlay> overlay = scene.name().equals("broadcast")
+                ? Optional.of(new Overlay(scene.nodes(), costs.messages, topology))
+                : Optional.empty();
+        List<Cost> all = new ArrayList<>();
+        overlay.flatMap(Overlay::distance).ifPresent(all::add);
+        Map.Entry<String, Integer> type = costs.most(message -> message.type().split(" ", 2)[0]);
+        all.add(new Cost(Cost.Subject.ANY, costs.commonest(type)));
+        Optional<MissingValue> slowest = costs.slowest(judged);
+        // Segments of TCP and UDP don't show which values they contain.
+        if (costs.messages.stream().noneMatch(message -> message.packet().isSegment())) {
+            slowest.flatMap(value -> costs.repetitions(type, journal.isComplete()))
+                    .ifPresent(text -> all.add(new Cost(Cost.Subject.MESSAGES, text)));
+        }
+        overlay.flatMap(Overlay::redundancy).ifPresent(all::add);
+        slowest.flatMap(value -> costs.way(value, overlay))
+                .ifPresent(text -> all.add(new Cost(Cost.Subject.LATENCY, text)));
+        return all;
     }
 
     /** {@code 62 % of the messages between nodes are gossip, and n0 sends 48 % of all.} */
@@ -105,10 +118,10 @@ public record Costs(Scene scene, List<Message> messages) {
      * {@code Value 512 took longest, 0.56 s until n17 had it: it waited 0.36 s in n0, and was 0.2 s on its way, in 2
      * hops.}
      */
-    private Optional<String> way(MessageJournal journal, MissingValue value) {
+    private Optional<String> way(MissingValue value, Optional<Overlay> overlay) {
         Op added = scene.history().invocation(value.added()).orElse(value.added());
         String origin = scene.node(added.process()).orElse("");
-        List<Message> carriers = ValueMessages.of(scene, journal, value);
+        List<Message> carriers = ValueMessages.of(scene, messages, value);
         Map<String, Message> arrivals = ValueMessages.arrivals(carriers, origin, added.timeNanos(), Long.MAX_VALUE);
         Optional<Message> last = scene.nodes().stream()
                 .filter(node -> !node.equals(origin))
@@ -142,6 +155,8 @@ public record Costs(Scene scene, List<Message> messages) {
                                 Seconds.shown(longest.getValue()),
                                 longest.getKey(),
                                 Seconds.shown(transit),
-                                Plural.of(waits.size(), "hop")));
+                                Plural.of(waits.size(), "hop")
+                                        + overlay.map(links -> links.afterHops(waits.size()))
+                                                .orElse("")));
     }
 }

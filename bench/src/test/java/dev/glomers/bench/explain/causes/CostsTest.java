@@ -1,9 +1,12 @@
-package dev.glomers.bench.picture;
+package dev.glomers.bench.explain.causes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.glomers.bench.explain.Cost;
 import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.picture.MessageJournal;
 import dev.glomers.bench.sim.Packet;
+import dev.glomers.bench.workload.Topology;
 import dev.glomers.checkers.SetFullChecker;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
@@ -16,6 +19,8 @@ import dev.glomers.checkers.picture.Script;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class CostsTest {
@@ -29,6 +34,52 @@ class CostsTest {
         journal.sent(packet);
         now += 100_000_000;
         journal.received(packet);
+    }
+
+    private static List<String> texts(Scene scene, MessageJournal journal, @Nullable Object judged) {
+        return Costs.of(scene, journal, judged, Topology.GRID).stream()
+                .map(Cost::text)
+                .toList();
+    }
+
+    /** The costs of 25 nodes that send a message over each link of one topology, when the test has suggested the grid. */
+    private List<Cost> ofLinks(Topology used) {
+        journal.begin();
+        List<String> nodes = IntStream.range(0, 25).mapToObj(i -> "n" + i).toList();
+        used.neighbours(nodes).forEach((src, all) -> all.forEach(dest -> send(0, src, dest, "{\"type\":\"gossip\"}")));
+        return Costs.of(
+                new Scene("broadcast", "", nodes, 25, Fault.kinds(), new History(List.of())),
+                journal,
+                null,
+                Topology.GRID);
+    }
+
+    @Test
+    void theSuggestedGridIsNamedWithItsWidthAndItsLinks() {
+        List<Cost> costs = ofLinks(Topology.GRID);
+
+        assertEquals(
+                new Cost(
+                        Cost.Subject.DISTANCE,
+                        "The messages followed the suggested topology. In this grid, some nodes are 8 hops apart,"
+                                + " which takes 0.8 s without any waiting.\nHint: a node may ignore the topology and choose its own neighbours, as in a star."
+                                + " Or test with --topology tree4, which has 5 hops.",
+                        800),
+                costs.get(0));
+        assertEquals(
+                "The nodes used 40 links of the suggested topology grid, where a tree such as tree4 needs 24.",
+                costs.get(2).text());
+        assertEquals(costs.get(0), Cost.ofEdn(Edn.read(Edn.write(costs.get(0).toEdn()))));
+    }
+
+    @Test
+    void theGridIsNotBlamedForLinksThatTheNodesChose() {
+        List<Cost> costs = ofLinks(Topology.LINE);
+
+        assertEquals(2400, costs.get(0).transitMillis());
+        assertEquals(
+                List.of(),
+                costs.stream().filter(cost -> cost.text().contains("grid")).toList());
     }
 
     @Test
@@ -54,12 +105,12 @@ class CostsTest {
                         "75 % of the messages between nodes are gossip, and n0 sends 75 % of all.",
                         "Value 13 took longest, 0.8 s until n2 had it: it waited 0.4 s in n1, and was 0.2 s on its way, in 2"
                                 + " hops."),
-                Costs.of(
+                texts(
                         new Scene("demo", "", List.of("n0", "n1", "n2"), 3, Fault.kinds(), history),
                         journal,
                         judged.results()));
         Scene withUnseenArrival = new Scene("demo", "", List.of("n0", "n1", "n2", "n3"), 4, Fault.kinds(), history);
-        assertEquals(1, Costs.of(withUnseenArrival, journal, judged.results()).size());
+        assertEquals(1, texts(withUnseenArrival, journal, judged.results()).size());
     }
 
     @Test
@@ -73,7 +124,7 @@ class CostsTest {
         Object judged = Edn.read("{:workload {:worst-stale [{:element 13}]}}");
 
         List<String> costs =
-                Costs.of(new Scene("demo", "", List.of("n0", "n1"), 1, Fault.kinds(), history), journal, judged);
+                texts(new Scene("demo", "", List.of("n0", "n1"), 1, Fault.kinds(), history), journal, judged);
 
         assertEquals("There were at least 16 sync messages", costs.get(1).replaceFirst(" for .*", ""));
     }
@@ -89,7 +140,7 @@ class CostsTest {
         Object judged = Edn.read("{:workload {:worst-stale [{:element 13}]}}");
         assertEquals(
                 "There were 5 gossip messages for 1 value, though 1 would be enough to reach all nodes: don't send a node values that it already has.",
-                Costs.of(new Scene("demo", "", List.of("n0", "n1"), 1, Fault.kinds(), history), journal, judged)
+                texts(new Scene("demo", "", List.of("n0", "n1"), 1, Fault.kinds(), history), journal, judged)
                         .get(1));
     }
 
@@ -101,6 +152,6 @@ class CostsTest {
         Verdict judged = new Verdict(Validity.VALID, Map.of(), Map.of());
         assertEquals(
                 List.of(),
-                Costs.of(new Scene("demo", "", List.of("n0"), 1, Fault.kinds(), history), journal, judged.results()));
+                texts(new Scene("demo", "", List.of("n0"), 1, Fault.kinds(), history), journal, judged.results()));
     }
 }
