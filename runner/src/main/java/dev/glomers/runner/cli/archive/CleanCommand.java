@@ -10,10 +10,12 @@ import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.ArchiveException;
 import dev.glomers.runner.archive.Baselines;
+import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.PackedStore;
 import dev.glomers.runner.archive.Removal;
+import dev.glomers.runner.archive.Retention;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.cli.common.Amounts;
 import dev.glomers.runner.cli.common.ArchiveCommand;
@@ -32,7 +34,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import org.apache.commons.io.function.IOConsumer;
 import org.apache.commons.io.function.Uncheck;
 import org.jspecify.annotations.Nullable;
@@ -85,9 +86,10 @@ public final class CleanCommand extends ArchiveCommand {
         @Option(
                 names = "--keep",
                 paramLabel = "N",
-                description = "Delete old runs and hunts, after asking for confirmation. The newest N runs and N"
-                        + " hunts of each experiment stay. Baselines and running commands also stay, and do not"
-                        + " count toward N.")
+                description = "Delete old runs and hunts, after asking for confirmation. The newest N finished runs"
+                        + " and N finished hunts of each experiment stay, and unless N is 0, the last one of each"
+                        + " engine. An unfinished one stays until N newer ones exist. Baselines and running commands"
+                        + " also stay, and do not count toward N.")
         private @Nullable Integer keep;
 
         @Option(
@@ -202,20 +204,19 @@ public final class CleanCommand extends ArchiveCommand {
                         + "\n    expected an experiment that glomers list shows");
             }
         }
-        Map<String, Integer> kept = new TreeMap<>();
-        List<Path> surplus = new ArrayList<>();
-        for (Path run : runs) {
-            String experiment = Archive.experimentOf(run);
-            boolean isChosen = names.isEmpty() || names.contains(experiment);
-            boolean isProtected =
-                    Archive.isBeingWritten(run) || Baselines.beside(run).name(run);
-            String kind = experiment + (HuntRecord.isHunt(run) ? " hunts" : "");
-            if (isChosen && !isProtected && kept.merge(kind, 1, Integer::sum) > keep) {
-                surplus.add(run);
-            }
-        }
+        List<Path> candidates = runs.stream()
+                .filter(run -> names.isEmpty() || names.contains(Archive.experimentOf(run)))
+                .filter(run ->
+                        !Archive.isBeingWritten(run) && !Baselines.beside(run).name(run))
+                .toList();
+        List<Path> surplus =
+                CellGroup.by(candidates, run -> List.of(Archive.experimentOf(run), HuntRecord.isHunt(run)))
+                        .values()
+                        .stream()
+                        .flatMap(alike -> Retention.surplus(alike, keep).stream())
+                        .toList();
         if (surplus.isEmpty()) {
-            out().println("Nothing to remove: no experiment has more than " + Plural.of(keep, "finished run") + ".");
+            out().println("Nothing to remove: each run is among the newest, a baseline, or the last of its engine.");
         } else {
             remove(surplus);
         }
