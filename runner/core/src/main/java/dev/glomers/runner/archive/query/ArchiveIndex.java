@@ -30,28 +30,42 @@ public final class ArchiveIndex {
         this.file = file;
     }
 
-    /** Updates the index of an archive, and reports each run that can't be read. */
+    /** Updates the index of an archive, or else makes a temporary one, and reports each run that can't be read. */
     public static ArchiveIndex upToDate(Archive archive, Consumer<String> problems) {
-        ArchiveIndex index = new ArchiveIndex(archive.folder().resolve(FILE));
         try {
-            Files.createDirectories(archive.folder());
             chooseDirectoryOfLibrary();
             try {
-                index.update(archive, problems);
-            } catch (SQLException e) {
-                if (e.getErrorCode() != SQLiteErrorCode.SQLITE_CORRUPT.code
-                        && e.getErrorCode() != SQLiteErrorCode.SQLITE_NOTADB.code) {
-                    throw e;
-                }
-                Files.deleteIfExists(index.file);
-                index.update(archive, problems);
+                Files.createDirectories(archive.folder());
+                return updatedIn(archive.folder(), archive, problems);
+            } catch (IOException | SQLException e) {
+                // The archive is read-only, or its disk is full.
+                return updatedIn(temporaryDirectory(), archive, problems);
             }
         } catch (IOException | SQLException e) {
             throw new QueryException("the index can't be written: " + e.getMessage(), false, e);
         } catch (UnsatisfiedLinkError | ExceptionInInitializerError | NoClassDefFoundError e) {
             throw new QueryException("SQLite does not run on this machine: " + e.getMessage(), false, e);
         }
+    }
+
+    private static ArchiveIndex updatedIn(Path directory, Archive archive, Consumer<String> problems)
+            throws IOException, SQLException {
+        ArchiveIndex index = new ArchiveIndex(directory.resolve(FILE));
+        try {
+            index.update(archive, problems);
+        } catch (SQLException e) {
+            if (e.getErrorCode() != SQLiteErrorCode.SQLITE_CORRUPT.code
+                    && e.getErrorCode() != SQLiteErrorCode.SQLITE_NOTADB.code) {
+                throw e;
+            }
+            Files.deleteIfExists(index.file);
+            index.update(archive, problems);
+        }
         return index;
+    }
+
+    private static Path temporaryDirectory() throws IOException {
+        return OwnedDirectories.untilExit(OwnedDirectories.create(OwnedDirectories.Purpose.RUN));
     }
 
     private void update(Archive archive, Consumer<String> problems) throws SQLException {
@@ -145,8 +159,7 @@ public final class ArchiveIndex {
     private static synchronized void chooseDirectoryOfLibrary() throws IOException {
         String property = "org.sqlite.tmpdir";
         if (System.getProperty(property) == null) {
-            Path directory = OwnedDirectories.untilExit(OwnedDirectories.create(OwnedDirectories.Purpose.RUN));
-            System.setProperty(property, directory.toString());
+            System.setProperty(property, temporaryDirectory().toString());
         }
     }
 }

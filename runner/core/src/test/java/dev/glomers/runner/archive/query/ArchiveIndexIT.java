@@ -80,6 +80,15 @@ final class ArchiveIndexIT {
     }
 
     @Test
+    void anArchiveInWhichNoIndexCanBeWrittenStillAnswers() throws IOException {
+        run("trial", SampleCells.cell("a"));
+        // Permissions would not stop root.
+        Files.createDirectory(folder.resolve(ArchiveIndex.FILE));
+
+        assertEquals(List.of(row(1L)), ask("select count(*) from cells"));
+    }
+
+    @Test
     void aTimeIsANumberAlsoInAnOldTableAndQueriesMayStillSpellItsUnit() throws IOException {
         Path run = run(
                 "delays",
