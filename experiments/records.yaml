@@ -1,6 +1,7 @@
 # The example nodes beside the best results that others have published, each with its source. The expectations decide
 # whether a test passes; the report only lists the records beside the measured values. All records were measured
-# on the real Maelstrom, so on their authors' machines and in real time.
+# on the real Maelstrom, so on their authors' machines and in real time. None is a number of operations: computing takes
+# no virtual time, so that number would only repeat the rate.
 question: Do our programs keep the promises that we make for them, and how do they compare with what others have published?
 race-tests: true
 
@@ -21,11 +22,6 @@ cases:
       server-messages: "= 0"
       ok-fraction: "= 1"
     records:
-      - metric: ops
-        value: 238845
-        by: rahultumpala/dist-sys-flyio
-        note: on 10 nodes at rate 10,000 with partitions, in 60 s by its command line (30 s by its text)
-        source: https://github.com/rahultumpala/dist-sys-flyio/blob/84e81714d7f305c8fbd9233e924f8098b8819216/unique-ids/README.md
       - metric: server-messages
         value: 0
         by: rahultumpala/dist-sys-flyio

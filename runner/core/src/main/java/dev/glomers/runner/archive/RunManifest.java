@@ -78,6 +78,17 @@ public record RunManifest(
     /** The fact that is present if the nodes are submissions, which the experiment has found in directories. */
     public static final String SUBMISSIONS = "submissions";
 
+    private static final List<Metric> MACHINE_SPEED = List.of(
+            Metric.OPS,
+            Metric.OK_COUNT,
+            Metric.OPS_MADE,
+            Metric.THROUGHPUT,
+            Metric.OP_P50,
+            Metric.OP_P95,
+            Metric.OP_P99,
+            Metric.OP_MAX,
+            Metric.CPU_PER_OP);
+
     private static final Pattern SETTING_IN_ID = Pattern.compile("(^|,)(?!(repeat|seed|node)=)[^,=]+=");
 
     public RunManifest {
@@ -124,6 +135,17 @@ public record RunManifest(
                 && RunInputs.in(provenance).isPresent();
     }
 
+    /** The published results to show beside a cell. Virtual time says nothing about the speed of a real machine. */
+    public List<PublishedRecord> comparableRecords(PlannedCell cell) {
+        boolean isVirtual = RunClock.of(this) == RunClock.VIRTUAL;
+        return cell.records().stream()
+                .filter(record -> !isVirtual
+                        || Metric.of(record.metric())
+                                .filter(MACHINE_SPEED::contains)
+                                .isEmpty())
+                .toList();
+    }
+
     RunManifest withRunId(String freeRunId) {
         return copy(this, set(RunManifest::runId).to(freeRunId));
     }
@@ -153,7 +175,7 @@ public record RunManifest(
     }
 
     /** What keeps cells of two runs out of one table: {@code engine: there embedded, here docker}. */
-    List<String> differences(RunManifest here) {
+    public List<String> differences(RunManifest here) {
         List<String> differences = new ArrayList<>();
         compare("experiment", experiment, here.experiment, differences);
         if (!source.equals(here.source)) {

@@ -4,6 +4,8 @@ import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 
 import dev.glomers.runner.archive.CellGroup;
+import dev.glomers.runner.archive.DirectoryName;
+import dev.glomers.runner.archive.RunManifest.PlannedCell;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -21,7 +23,7 @@ import java.util.regex.Pattern;
  */
 public final class FurtherRepeats {
     private static final String REPEAT = "repeat";
-    private static final Pattern IN_ID = Pattern.compile("(?:^|,)" + REPEAT + "=([1-9]\\d{0,5})(?=,|$)");
+    private static final Pattern IN_ID = Pattern.compile("(?:^|,)" + REPEAT + "=([1-9]\\d{0,5})(?=[,-]|$)");
 
     private final Map<Object, List<Cell>> groups;
 
@@ -41,11 +43,19 @@ public final class FurtherRepeats {
                 .filter(cell -> cell.id().equals(id))
                 .findFirst();
         Matcher number = IN_ID.matcher(id);
-        if (listed.isPresent() || !number.find()) {
-            return listed;
-        }
+        return listed.isPresent() || !number.find() ? listed : find(id, Integer.parseInt(number.group(1)));
+    }
+
+    /** A long id is cut off, perhaps before the number of its repeat, but the plan of a run has that number. */
+    public Optional<Cell> find(PlannedCell planned) {
+        return find(planned.id())
+                .or(() -> Optional.ofNullable(planned.parameters().get(REPEAT))
+                        .flatMap(number -> find(planned.id(), Integer.parseInt(number))));
+    }
+
+    private Optional<Cell> find(String id, int number) {
         return groups.values().stream()
-                .map(group -> repeat(group.get(0), Integer.parseInt(number.group(1))))
+                .map(group -> repeat(group.get(0), number))
                 .filter(cell -> cell.id().equals(id))
                 .findFirst();
     }
@@ -79,7 +89,9 @@ public final class FurtherRepeats {
         Cell plain = first.withoutRepetition();
         SortedMap<String, String> parameters = new TreeMap<>(plain.parameters());
         parameters.put(REPEAT, Integer.toString(number));
-        List<String> parts = new ArrayList<>(Arrays.asList(plain.id().split(",", -1)));
+        // An id ends with a hash of all its parts if it had to be escaped, as for a latency of "50 ms".
+        String readable = CellGroup.idWithoutRepetition(first.planned().readableId(), first.parameters());
+        List<String> parts = new ArrayList<>(Arrays.asList(readable.split(",", -1)));
         if (first.name().isEmpty() && !plain.id().contains("=")) {
             // The workload is the id only where nothing varies.
             parts.clear();
@@ -91,7 +103,7 @@ public final class FurtherRepeats {
         parts.add(index, REPEAT + "=" + number);
         return copy(
                 plain,
-                set(Cell::id).to(String.join(",", parts)),
+                set(Cell::id).to(DirectoryName.of(String.join(",", parts))),
                 set(Cell::parameters).to(parameters),
                 set(Cell::seed).to(Optional.empty()));
     }

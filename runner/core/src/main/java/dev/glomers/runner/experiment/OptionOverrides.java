@@ -2,13 +2,13 @@ package dev.glomers.runner.experiment;
 
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.support.Enumeration;
-import dev.glomers.runner.experiment.compat.ReleasedChallenges;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** The test options that a command line sets for the cells of an experiment. The cells keep their ids. */
-public record OptionOverrides(Map<TestOption, String> values) {
+public record OptionOverrides(Map<TestOption, String> values, Predicate<Cell> isChallenge) {
     /** These options decide what is logged, who runs the nodes and when Glomers gives up, but not what is tested. */
     static final List<TestOption> OF_MACHINE = List.of(
             TestOption.STARTUP_TIMEOUT,
@@ -45,7 +45,7 @@ public record OptionOverrides(Map<TestOption, String> values) {
         }
         String reason = "the command line sets " + describe();
         return changed.withNote(
-                ReleasedChallenges.contains(cell)
+                isChallenge.test(cell)
                         ? ChallengeCase.note(reason)
                         : "This test differs from its experiment, because " + reason + ".");
     }

@@ -2,6 +2,8 @@ package dev.glomers.runner.archive;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.glomers.runner.archive.RunManifest.PlannedCell;
+import dev.glomers.runner.archive.RunManifest.PublishedRecord;
 import dev.glomers.runner.archive.RunManifest.Shard;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -33,6 +35,17 @@ final class RunClockTest {
                 List.of(),
                 null,
                 List.of());
+    }
+
+    @Test
+    void onlyARunOnTheRealClockIsComparedWithTheSpeedOfOtherMachines() {
+        PublishedRecord speed = new PublishedRecord("ops", 1000, "a", "", "");
+        PublishedRecord cost = new PublishedRecord("msgs-per-op", 2, "a", "", "");
+        PlannedCell cell = new PlannedCell("a", "", new TreeMap<>(), List.of(speed, cost));
+        RunManifest run = SampleRuns.manifest("records", "Q", List.of(cell));
+
+        assertEquals(List.of(cost), run.withClock(RunClock.VIRTUAL).comparableRecords(cell));
+        assertEquals(List.of(speed, cost), run.withClock(RunClock.REAL).comparableRecords(cell));
     }
 
     @Test

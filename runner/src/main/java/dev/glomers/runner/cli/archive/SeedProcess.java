@@ -5,26 +5,17 @@ import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Run;
-import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.ExtensionFlags;
-import dev.glomers.runner.cli.common.Home;
 import dev.glomers.runner.cli.common.ShutdownGuard;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.report.compare.MoreSeeds;
-import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
-import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Adds repeats to a run in another {@code glomers} process, because the paths in the run's command line are relative to
@@ -48,13 +39,9 @@ final class SeedProcess implements MoreSeeds.Source {
 
     @Override
     public Optional<Run> extend(Run run, List<CellGroup> groups, int repeats) throws InterruptedException {
-        RunManifest manifest = run.manifest();
-        if (!MoreSeeds.canExtend(manifest)) {
-            return refuse(run, ExitCode.BAD_INPUT, "it is a shard, or is not from glomers run of this version");
-        }
-        Path folder = Path.of(manifest.provenance().getOrDefault(RunManifest.FOLDER, ""));
-        if (!Files.isDirectory(folder)) {
-            return refuse(run, ExitCode.BAD_INPUT, "it was started in " + folder + ", which is not on this machine");
+        Optional<String> obstacle = ExtensionFlags.obstacle(run.manifest());
+        if (obstacle.isPresent()) {
+            return refuse(run, ExitCode.BAD_INPUT, obstacle.get());
         }
         int tests =
                 groups.stream().mapToInt(it -> repeats - MoreSeeds.started(it)).sum();
@@ -65,9 +52,8 @@ final class SeedProcess implements MoreSeeds.Source {
                         repeats,
                         Plural.of(groups.size(), "configuration"))));
         List<String> cells = groups.stream().map(SeedProcess::firstTried).toList();
-        ProcessBuilder glomers = new ProcessBuilder(command(ExtensionFlags.commandLine(run, cells, repeats)))
-                .directory(folder.toFile())
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        ProcessBuilder glomers =
+                ExtensionFlags.process(main, run, cells, repeats).redirectOutput(ProcessBuilder.Redirect.DISCARD);
         try {
             Process process = glomers.start();
             process.getOutputStream().close();
@@ -104,19 +90,5 @@ final class SeedProcess implements MoreSeeds.Source {
         err.println(Terminal.multiline("--add-seeds: found that " + run.directory() + " can't get more seeds\n    "
                 + reason.replace("\n", "\n    ") + fix));
         return Optional.empty();
-    }
-
-    private List<String> command(List<String> arguments) {
-        String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                .map(entry -> Path.of(entry).toAbsolutePath().toString())
-                .collect(Collectors.joining(File.pathSeparator));
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-        // The launcher leaves this property out if the checkout is the working directory, which it may not be there.
-        command.add("-Dglomers.checkout=" + Home.find().folder());
-        command.addAll(List.of("-cp", classPath, main.getName()));
-        command.addAll(arguments);
-        return command;
     }
 }

@@ -10,6 +10,7 @@ import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.experiment.OptionOverrides;
+import dev.glomers.runner.experiment.compat.ReleasedChallenges;
 import dev.glomers.runner.support.UserError;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -25,7 +26,7 @@ record OverrideFlags(OptionOverrides overrides, boolean isQuick) {
     static OverrideFlags of(CommandSpec command, boolean isQuick) {
         Map<TestOption, String> values = TestOptionFlags.values(command);
         values.remove(TestOption.NEMESIS_SCRIPT);
-        return new OverrideFlags(new OptionOverrides(values), isQuick);
+        return new OverrideFlags(new OptionOverrides(values, ReleasedChallenges::contains), isQuick);
     }
 
     /** The question of a changed experiment says so, because it stands above the verdict in every report. */

@@ -63,9 +63,12 @@ final class ResumeOption {
                     + "\n    undo the change, or start a new " + kind + " without --resume");
         }
 
+        private Optional<Path> find(String name) {
+            return byName.apply(name).or(() -> byName.apply(experiment + "/" + name));
+        }
+
         private Path named(String name) {
-            Path directory = byName.apply(name)
-                    .or(() -> byName.apply(experiment + "/" + name))
+            Path directory = find(name)
                     .orElseThrow(() -> UserError.badValue(
                             "--resume",
                             "\"" + name + "\", which is no " + kind + " in the archive",
@@ -81,6 +84,16 @@ final class ResumeOption {
         return wanted != null;
     }
 
+    /** The value RUN, if the user has written one. */
+    Optional<String> name() {
+        return Optional.ofNullable(wanted).filter(name -> !name.equals(NEWEST) && !name.equals(AUTO));
+    }
+
+    /** The run that is named or the newest, finished or not. A scheduler's {@code auto} means none in particular. */
+    Optional<Path> meant(Candidates candidates) {
+        return NEWEST.equals(wanted) ? candidates.newestFirst().stream().findFirst() : name().flatMap(candidates::find);
+    }
+
     /**
      * What to resume. Empty without the option, or if nothing is unfinished with {@code auto}; else that is a
      * {@link UserError}.
@@ -89,7 +102,7 @@ final class ResumeOption {
         if (wanted == null) {
             return Optional.empty();
         }
-        if (!wanted.equals(NEWEST) && !wanted.equals(AUTO)) {
+        if (name().isPresent()) {
             return Optional.of(candidates.named(wanted));
         }
         List<Path> unfinished = candidates.newestFirst().stream()

@@ -7,6 +7,7 @@ import dev.glomers.bench.process.os.DryRun;
 import dev.glomers.bench.session.output.StoreDetail;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunWriter;
@@ -82,6 +83,7 @@ import picocli.CommandLine.Option;
                 glomers run gossip-glomers --node ./my-node --only 3
                 glomers run gossip-glomers --node ./my-node --only 3e --topology tree4
                 glomers run my-experiment.yaml --junit results.xml
+                glomers run --resume my-experiment/RUN-ID --repeats 10
                 """)
 public final class RunCommand extends ArchiveCommand {
     @Mixin
@@ -155,7 +157,8 @@ public final class RunCommand extends ArchiveCommand {
             names = "--repeats",
             paramLabel = "N",
             description = "Run each combination of parameters with at least this many seeds, so that a comparison"
-                    + " can tell a change from chance. Default: as the experiment says.")
+                    + " can tell a change from chance. With --resume, add the missing repeats to that run."
+                    + " Default: as the experiment says.")
     private @Nullable Integer repeats;
 
     @Mixin
@@ -193,7 +196,18 @@ public final class RunCommand extends ArchiveCommand {
     }
 
     @Override
-    protected ExitCode run() {
+    protected ExitCode run() throws InterruptedException {
+        int fewestRepeats = repeats == null ? 1 : repeats;
+        UserError.require(
+                fewestRepeats > 0 && fewestRepeats <= MoreSeeds.HIGHEST_LIMIT,
+                "--repeats",
+                repeats,
+                "1 to " + MoreSeeds.HIGHEST_LIMIT);
+        if (!experimentArgument.isGiven()
+                && !extension.isGiven()
+                && resume.name().isPresent()) {
+            return RecordedRun.resume(archive.run(resume.name().get()), fewestRepeats, this);
+        }
         return isDryRun ? DryRun.during(this::planAndRun) : planAndRun();
     }
 
@@ -267,15 +281,14 @@ public final class RunCommand extends ArchiveCommand {
             missing.forEach(this::printAside);
             NewRun planned =
                     new NewRun(experiment.only(cells), part.shard(), chosen, seed, label, ProcessArguments.get());
-            if (extension.isGiven()) {
-                RunOptions untilEnd = options.withFailFast(false);
-                RunWriter extended =
-                        extension.begin(planned.manifest(archive.open()), cells, chosen.engine(), untilEnd);
-                return run(cells, chosen.engine(), extended, untilEnd);
+            RunManifest manifest = faults.recordedIn(planned.manifest(archive.open()));
+            RunOptions ofRun =
+                    options.withRaceTests(raceTested).withFailFast(options.isFailFast() && !extension.isGiven());
+            RunWriter writer = begin(manifest, cells, chosen.engine(), ofRun);
+            if (!extension.isGiven()) {
+                StoredSecrets.rawCopy(experiment.source(), experiment.file()).ifPresent(writer::writeRawExperiment);
             }
-            RunWriter writer = begin(faults.recordedIn(planned.manifest(archive.open())));
-            StoredSecrets.rawCopy(experiment.source(), experiment.file()).ifPresent(writer::writeRawExperiment);
-            return shards.exitCode(run(cells, chosen.engine(), writer, options.withRaceTests(raceTested)));
+            return shards.exitCode(run(cells, chosen.engine(), writer, ofRun));
         }
     }
 
@@ -313,8 +326,6 @@ public final class RunCommand extends ArchiveCommand {
     private List<Cell> selected(Experiment all) {
         List<Cell> cells = selection.of(all);
         if (repeats != null) {
-            boolean isInRange = repeats > 0 && repeats <= MoreSeeds.HIGHEST_LIMIT;
-            UserError.require(isInRange, "--repeats", repeats, "1 to " + MoreSeeds.HIGHEST_LIMIT);
             cells = new FurtherRepeats(all.cells()).fill(cells, cells, repeats);
         }
         return cells;
@@ -449,15 +460,18 @@ public final class RunCommand extends ArchiveCommand {
 
     private ExitCode report(Run run, Consumer<RunEvent> events, boolean isStopped, RunOptions options) {
         Path report = Reports.write(run);
-        if (extension.isGiven()) {
-            // The files for CI, and the archive that the command line names, belong to the run as it first ended.
-            ArchiveReport.write(Archive.open(run.directory().resolve("../..").normalize()));
-            events.accept(new RunEvent.RunEnded(run, isStopped));
+        // The files for CI, and the archive that the command line names, belong to the run as it first ended.
+        if (!extension.isGiven()) {
+            ci.write(run);
+        }
+        Path index = ArchiveReport.write(
+                extension.isGiven()
+                        ? Archive.open(run.directory().resolve("../..").normalize())
+                        : archive.open());
+        events.accept(new RunEvent.RunEnded(run, isStopped));
+        if (extension.isForComparison()) {
             return ExitCode.of(run);
         }
-        ci.write(run);
-        Path index = ArchiveReport.write(archive.open());
-        events.accept(new RunEvent.RunEnded(run, isStopped));
         RunScreen screen = new RunScreen(terminal(), run);
         if (verbose.isOn()) {
             screen.printVerbose();
@@ -476,7 +490,13 @@ public final class RunCommand extends ArchiveCommand {
         return isStopped && exitCode != ExitCode.ENGINE_FAILED ? ExitCode.MISSED : exitCode;
     }
 
-    private RunWriter begin(RunManifest planned) {
+    private RunWriter begin(RunManifest planned, List<Cell> cells, Engine engine, RunOptions options) {
+        if (extension.isGiven()) {
+            GrowingRun run = new GrowingRun(extension.directory());
+            return extension.isForComparison()
+                    ? run.open(planned, extension.named(cells), engine, options)
+                    : addRepeats(run, planned, cells, engine, options);
+        }
         Archive target = archive.open();
         ResumeOption.Candidates candidates = new ResumeOption.Candidates(
                 "run",
@@ -485,12 +505,37 @@ public final class RunCommand extends ArchiveCommand {
                 target::run,
                 directory -> Archive.isUnfinished(directory, Archive.manifest(directory)),
                 directory -> Archive.manifest(directory).differencesWithPlan(planned));
+        Optional<GrowingRun> growing = resume.meant(candidates)
+                .map(GrowingRun::new)
+                .filter(run -> repeats != null
+                        && IfReadable.get(() -> run.lacksOnlyRepeatsOf(planned)).orElse(false));
+        if (growing.isPresent()) {
+            return addRepeats(growing.get(), planned, cells, engine, options);
+        }
         Optional<Path> unfinished = isFresh || resume.isGiven() ? resume.choose(candidates) : offered(candidates);
         if (unfinished.isEmpty()) {
             return target.startRun(planned);
         }
-        RunWriter writer =
-                RunWriter.resume(unfinished.get(), new RunManifest.Resumption(planned.start(), planned.argv()));
+        return announceResumed(
+                RunWriter.resume(unfinished.get(), new RunManifest.Resumption(planned.start(), planned.argv())));
+    }
+
+    private RunWriter addRepeats(
+            GrowingRun run, RunManifest planned, List<Cell> cells, Engine engine, RunOptions options) {
+        List<Cell> samples = run.samplesAmong(cells, engine);
+        if (!samples.isEmpty()) {
+            terminal().text("Replaying " + Plural.of(samples.size(), "test") + ", to check that no node has changed.");
+        }
+        try {
+            return announceResumed(run.open(planned, samples, engine, options));
+        } catch (UserError e) {
+            throw new UserError("--resume: found that " + run.directory() + " can't continue\n    " + e.getMessage()
+                    + "\n    undo the change, or start a new run without --resume");
+        }
+    }
+
+    private RunWriter announceResumed(RunWriter writer) {
+        RunManifest planned = writer.manifest();
         long there = planned.plan().stream()
                 .filter(cell -> writer.isWritten(cell.id()))
                 .count();

@@ -149,6 +149,10 @@ public final class ExperimentArgument {
                         .toMinutes() + " min";
     }
 
+    public boolean isGiven() {
+        return written != null;
+    }
+
     public String written() {
         return String.valueOf(written);
     }

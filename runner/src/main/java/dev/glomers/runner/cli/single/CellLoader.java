@@ -14,6 +14,7 @@ import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.experiment.OptionOverrides;
 import dev.glomers.runner.experiment.OwnNodes;
+import dev.glomers.runner.experiment.compat.ReleasedChallenges;
 import dev.glomers.runner.run.CellTask;
 import dev.glomers.runner.run.NodeBuilds;
 import dev.glomers.runner.support.UserError;
@@ -37,7 +38,8 @@ record CellLoader(GlomersCommand command, NodeBuilds builds) {
             throw ArchivedTests.severalCells(
                     target, cells.stream().map(Cell::id).toList());
         }
-        Cell changed = new OptionOverrides(values).applyTo(cells.get(0), arguments.isQuick);
+        Cell changed =
+                new OptionOverrides(values, ReleasedChallenges::contains).applyTo(cells.get(0), arguments.isQuick);
         Cell cell = builds.ready(List.of(changed)).get(0);
         if (cell.node() instanceof NodeSpec.Missing missing) {
             throw new UserError(target + ": found no node for the test " + cell.id() + ": " + missing.why());
