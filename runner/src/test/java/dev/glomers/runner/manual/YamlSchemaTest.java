@@ -65,6 +65,16 @@ final class YamlSchemaTest {
         assertTrue(experiments >= 20 && workloads >= 10, experiments + " experiments, " + workloads + " workloads");
     }
 
+    @Test
+    void onlyAChallengeMakesTheQuestionOptional() {
+        for (String yaml : List.of("{challenge: 3e}", "{cases: [{challenge: [1, 3a]}]}")) {
+            assertEquals(List.of(), ShippedSchema.EXPERIMENT.errorsIn(YamlJson.parse(yaml)));
+        }
+        assertFalse(ShippedSchema.EXPERIMENT
+                .errorsIn(YamlJson.parse("{workload: echo}"))
+                .isEmpty());
+    }
+
     private static List<Path> yamlFilesIn(Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             return files.filter(file -> file.toString().endsWith(".yaml"))

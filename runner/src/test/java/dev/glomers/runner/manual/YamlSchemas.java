@@ -54,7 +54,19 @@ final class YamlSchemas {
         ObjectNode root = definition("experiment").deepCopy();
         root.putObject("patternProperties")
                 .set("^x-", described("Glomers ignores this key, so it can hold anchored values.", Json.object()));
+        root.set("if", having("challenge")).set("else", withoutOwnChallenge());
         return document("Glomers experiment", root);
+    }
+
+    /** Only a challenge can stand in for the name of a case, and for the question. */
+    private static ObjectNode withoutOwnChallenge() {
+        ObjectNode hasChallengeCase = having("cases");
+        hasChallengeCase.putObject("properties").set("cases", ofType("array").set("contains", having("challenge")));
+        ObjectNode schema = anyOf(List.of(having("question"), hasChallengeCase));
+        schema.putObject("properties")
+                .putObject("cases")
+                .set("items", anyOf(List.of(having("name"), having("challenge"))));
+        return schema;
     }
 
     /** Glomers ignores the other keys of a workload file, which may as well be an experiment. */
