@@ -97,7 +97,7 @@ public record Cell(
                 test.plan().toBuilder().origin(Optional.of(origin(test.plan()))).build());
     }
 
-    /** The matrix's variables are added only for the test, so that all of their values share one build of the node. */
+    /** The build has only those variables of the matrix that it reads, so all are added for the test. */
     private NodeSpec nodeWithVariables() {
         SortedMap<String, String> variables = new TreeMap<>(parameters);
         variables.keySet().removeIf(parameter -> !Tunable.isVariable(parameter));

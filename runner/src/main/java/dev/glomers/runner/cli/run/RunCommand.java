@@ -23,6 +23,7 @@ import dev.glomers.runner.cli.machine.EngineChoice;
 import dev.glomers.runner.cli.machine.ImageBuildCommand;
 import dev.glomers.runner.cli.machine.MachineChecks;
 import dev.glomers.runner.cli.selection.CellSelection;
+import dev.glomers.runner.cli.selection.ChosenNodes;
 import dev.glomers.runner.cli.selection.ExperimentArgument;
 import dev.glomers.runner.cli.selection.NodeDirectory;
 import dev.glomers.runner.cli.selection.NodeOption;
@@ -188,7 +189,6 @@ public final class RunCommand extends ArchiveCommand {
     private ReportCommand.CiOption ci = new ReportCommand.CiOption();
 
     private final QuickShrink shrink = new QuickShrink();
-    private boolean hasFailedBuild;
 
     @Override
     public void addOptions(CommandSpec command) {
@@ -211,17 +211,7 @@ public final class RunCommand extends ArchiveCommand {
         return isDryRun ? DryRun.during(this::planAndRun) : planAndRun();
     }
 
-    /** A module that was not built may have no test that fails for it, but the run must not pass. */
-    private ExitCode requireBuiltToPass(ExitCode code) {
-        if (code == ExitCode.MET && hasFailedBuild) {
-            throw new UserError(
-                    "No test failed, but a part of the node was not built. Repair that part, or name only the other programs.");
-        }
-        return code;
-    }
-
     private void continueAfterFailedBuild(String message) {
-        hasFailedBuild = true;
         message.lines().map(Terminal::printable).forEach(err()::println);
     }
 
@@ -236,11 +226,13 @@ public final class RunCommand extends ArchiveCommand {
 
         Experiment read =
                 extension.isGiven() ? extension.experiment(node.isGiven()) : experimentArgument.read(this, node);
-        OwnNodes own = node.in(read, selection, NodeDirectory.printer(terminal()));
+        ChosenNodes nodes = node.choose(read, selection, NodeDirectory.printer(terminal()));
+        OwnNodes own = nodes.own();
+        ExitCode withoutTests = nodes.fates().failure().isPresent() ? ExitCode.MISSED : ExitCode.MET;
         Experiment experiment = faults.applyTo(picked(own.experiment(), overrides), archive, spec());
         if (experiment.cells().isEmpty()) {
             terminal().text("Nothing failed when these tests last ran with this node. Without --failed, all run.");
-            return requireBuiltToPass(ExitCode.MET);
+            return withoutTests;
         }
         if (!isDryRun) {
             ImageBuildCommand.offerMissing(engineChoice, experiment.cells(), terminal());
@@ -250,13 +242,13 @@ public final class RunCommand extends ArchiveCommand {
             chosen.supported().skipped().ifPresent(terminal()::text);
             if (chosen.supported().cells().isEmpty()) {
                 terminal().text("Nothing to run on " + chosen.describe());
-                return requireBuiltToPass(ExitCode.MET);
+                return withoutTests;
             }
             ShardOption.Part part = shards.of(chosen.supported().cells(), chosen.engine());
             List<Cell> cells = part.cells();
             if (cells.isEmpty()) {
                 terminal().println("Nothing to run" + part.note() + ": there are fewer tests than shards.");
-                return requireBuiltToPass(ExitCode.MET);
+                return withoutTests;
             }
             if (options.runsTwice()) {
                 requireVirtualTime(cells, chosen.engine());
@@ -285,6 +277,7 @@ public final class RunCommand extends ArchiveCommand {
             RunOptions ofRun =
                     options.withRaceTests(raceTested).withFailFast(options.isFailFast() && !extension.isGiven());
             RunWriter writer = begin(manifest, cells, chosen.engine(), ofRun);
+            nodes.archiveIn(writer);
             if (!extension.isGiven()) {
                 StoredSecrets.rawCopy(experiment.source(), experiment.file()).ifPresent(writer::writeRawExperiment);
             }
@@ -422,15 +415,14 @@ public final class RunCommand extends ArchiveCommand {
         ProgressOption.Progress progress = progressOption.isJson()
                 ? new ProgressOption.JsonProgress(out())
                 : new TextProgress(terminal(), time, verbose.isOn());
-        Consumer<RunEvent> events =
-                new RunLog(writer, Clock.systemUTC()).andThen(progress).andThen(this::noteFailedBuild);
+        Consumer<RunEvent> events = new RunLog(writer, Clock.systemUTC()).andThen(progress);
         ExperimentRun run = new ExperimentRun(engine, writer, seed, options, events, Clock.systemUTC());
         run.reportRunningCells();
         Runnable stop = () -> {
             shrink.stop();
             run.stop();
         };
-        ExitCode code = ShutdownGuard.during(stop, () -> {
+        return ShutdownGuard.during(stop, () -> {
             try {
                 events.accept(new RunEvent.RunBegan(writer.manifest(), writer.directory(), cells.size() - left.size()));
                 boolean isStopped;
@@ -449,13 +441,6 @@ public final class RunCommand extends ArchiveCommand {
                 writer.release();
             }
         });
-        return requireBuiltToPass(code);
-    }
-
-    private void noteFailedBuild(RunEvent event) {
-        if (event instanceof RunEvent.BuildEnded build && !build.built()) {
-            hasFailedBuild = true;
-        }
     }
 
     private ExitCode report(Run run, Consumer<RunEvent> events, boolean isStopped, RunOptions options) {
