@@ -1,4 +1,5 @@
 question: What does each way to broadcast cost, in messages and in time, as the cluster and the latency grow?
+report: {metrics: [msgs-per-op, stable-latency.p50], by: strategy}
 
 workload: broadcast
 node: broadcast

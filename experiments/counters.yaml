@@ -1,4 +1,5 @@
 question: What does it cost to count together, with a replica on each node or with a shared store?
+report: {metrics: [msgs-per-op, op-latency.p50], by: strategy}
 
 workload: g-counter
 node: g-counter

@@ -1,4 +1,5 @@
 question: What does each way to keep logs cost, and how late do readers learn of a message?
+report: {metrics: [msgs-per-op, realtime-lag.max], by: strategy}
 
 workload: kafka
 node: kafka

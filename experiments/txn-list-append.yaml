@@ -1,6 +1,7 @@
 # Kills, pauses and message loss need the simulator; Maelstrom's only fault is the partition.
 # The effect of a nemesis on a test depends on the test's seed, so look at longest-cut before you compare gaps.
 question: What do strict serializable transactions cost, one by one and in batches, as the cluster and the latency grow?
+report: {metrics: [msgs-per-op, op-latency.p50], by: max-batch}
 
 workload: txn-list-append
 node: {program: txn-list-append, args: {strategy: serializable}}

@@ -15,6 +15,7 @@
 <main>
 <section class="answer">
 <h1>${page.title().isEmpty() ? "No runs yet" : page.title()}</h1>
+<p class="about">Glomers tests distributed systems under faults, on Maelstrom or its simulator. These are the results of each experiment.</p>
 @if(page.title().isEmpty())
 <p>glomers run EXPERIMENT makes one.</p>
 @endif
@@ -45,9 +46,9 @@
 @if(section.highlight().isPresent())
 @template.highlight(highlight = section.highlight().get())
 @endif
-@for(var series : section.series())
-@template.runSeries(series = series)
-@endfor
+@if(!section.histories().isEmpty())
+@template.runHistory(section = section)
+@endif
 @if(!section.rows().isEmpty())
 !{boolean isCompared = section.rows().stream().anyMatch(row -> !row.comparisons().isEmpty());}
 <div class="long" tabindex="0" role="region" aria-label="runs of ${section.name()}">
@@ -64,11 +65,7 @@
 @if(isCompared)
 <td class="compared">@for(var link : row.comparisons())<span><a href="${link.href()}">${link.text()}</a> </span>@endfor</td>
 @endif
-<td class="quiet">@if(row.summary().isQuick())<span class="quick" title="--quick shortened the tests of this run">quick</span> @endif${row.remark()}
-@for(var step : row.steps())
-<span class="${step.isWorse() ? "step worse" : "step"}">${step.text()}</span>
-@endfor
-</td>
+<td class="quiet">@if(row.summary().isQuick())<span class="quick" title="--quick shortened the tests of this run">quick</span> @endif${row.remark()}</td>
 </tr>
 @endfor
 </tbody>

@@ -3,7 +3,6 @@
 @import dev.glomers.checkers.drawing.Chart
 @import dev.glomers.runner.report.format.Numbers
 @import dev.glomers.runner.report.PublishedComparison
-@import dev.glomers.runner.report.ChartSection
 @import dev.glomers.runner.report.FailedTests
 @import dev.glomers.runner.report.RunConclusion
 @import dev.glomers.runner.report.format.CheckedExpectation
@@ -33,9 +32,8 @@ $unsafe{Chart.shapes()}
 <p class="headline"><b class="sign ${page.answer().mark().label()}">${page.answer().mark().sign()}</b> ${page.answer().headline()}</p>
 <nav aria-label="parts of the report">@if(page.hasGridOfFaults() || !page.faults().rows().isEmpty())<a href="${page.hasGridOfFaults() ? "#verdicts" : "#faults"}">Faults</a> @endif@if(!page.scaled().isEmpty())<a href="#reaches">Scaling limits</a> @endif<a href="#cells">All tests</a> <a href="cells.csv">cells.csv</a>@if(!page.effects().isEmpty()) <a href="effects.csv">effects.csv</a>@endif</nav>
 </div>
-!{String setup = page.setup() + ". " + page.faults().schedules().sentence();}
 @if(!page.hasOneTable())
-<p class="setup quiet">${setup}</p>
+<p class="setup quiet">${page.setupWithFaults()}</p>
 @endif
 @for(String sentence : page.answer().sentences())
 <p class="finding">${sentence}</p>
@@ -90,12 +88,8 @@ $unsafe{Chart.shapes()}
 @if(beginsWithOverview)
 @template.overviews(page = page)
 @endif
-@if(!page.sections().isEmpty())
-<section id="overview" class="opens">
-@for(ChartSection section : page.sections())
-@template.chartSection(section = section, setup = page.hasOneTable() ? setup : section.ownSetup(), isFirst = section.equals(page.sections().get(0)))
-@endfor
-</section>
+@if(!page.comparisonsOfCases().isEmpty())
+@template.comparison(page = page)
 @endif
 
 @if(!beginsWithOverview)
@@ -103,7 +97,10 @@ $unsafe{Chart.shapes()}
 @endif
 
 @if(!page.faults().schedules().all().isEmpty())
+<details class="part">
+<summary>Which faults did the tests get, and which stopped the service?</summary>
 @template.faultTable(table = page.faults(), addresses = page.addresses())
+</details>
 @endif
 
 @if(page.tuned() != null)
@@ -182,6 +179,9 @@ $unsafe{Chart.shapes()}
 </section>
 @endif
 
+@if(page.hasOnlyExplorer())
+@template.comparison(page = page)
+@endif
 @if(!page.figures().isEmpty())
 <section id="charts" class="opens">
 @for(var figure : page.figures())
@@ -205,11 +205,14 @@ $unsafe{Chart.shapes()}
 
 <section id="provenance">
 <h2>Provenance</h2>
+<details>
+<summary>The command, the versions and the machine</summary>
 <dl class="facts">
 @for(var fact : ProvenanceLines.of(manifest).entrySet())
 <div><dt>${fact.getKey()}</dt><dd>${fact.getValue()}</dd></div>
 @endfor
 </dl>
+</details>
 <details>
 <summary>The experiment file</summary>
 <pre>${manifest.source()}</pre>

@@ -3,7 +3,7 @@
 @import dev.glomers.runner.archive.RunManifest
 @import dev.glomers.runner.archive.RunManifest.PublishedRecord
 @import dev.glomers.runner.report.format.CheckedExpectation
-@import dev.glomers.runner.report.ChartSection
+@import dev.glomers.runner.report.answer.CaseAnswer
 @import dev.glomers.runner.report.FailedTests
 @import dev.glomers.runner.report.FaultTable
 @import dev.glomers.runner.report.RunConclusion
@@ -26,7 +26,7 @@
 
 **${page.answer().mark().sign()} ${page.answer().headline()}**@for(String sentence : page.answer().sentences()) ${sentence}@endfor
 
-${(page.setup() + ". " + page.faults().schedules().sentence()).strip()}
+${page.setupWithFaults()}
 
 @for(FailedTests failed : page.answer().firstFailures())
 ${failed.mark().sign()} **${failed.label()}**: ${failed.words()}
@@ -62,32 +62,19 @@ Warnings about the experiment:
 @if(beginsWithOverview)
 @template.overviews(page = page)
 @endif
-@for(ChartSection section : page.sections())
-@if(!section.heading().isEmpty())
-## ${section.heading()}
+@for(CaseAnswer answer : page.comparisonsOfCases())
+@if(!answer.name().isEmpty())
+## ${answer.name()}
+
+${page.setupOf(answer)}
 
 @endif
-@if(!section.ownSetup().isEmpty())
-${section.ownSetup()}
+@template.answer(answer = answer)
 
-@endif
-@if(section.answer() != null)
-@template.answer(answer = section.answer())
-
-@endif
-@for(Picture picture : section.tradeoff().stream().map(Figure::first).toList())
-![${picture.chart().title()}]($unsafe{picture.file()})
-
-${picture.caption()}
+![${page.chart(answer).title()}]($unsafe{page.chartFile(answer)})
 
 @endfor
-@for(ChartSection.Entry entry : section.entries())
-![${entry.chart().title()}]($unsafe{entry.file()})
-@endfor
-
-
-@endfor
-@if(!page.sections().isEmpty())
+@if(!page.comparisonsOfCases().isEmpty())
 A dot is one test, and lines mark the means of valid tests.
 
 @endif

@@ -14,7 +14,7 @@
 
 ${manifest.question()}
 
-@for(Answer answer : Answer.of(page.variation()).stream().limit(3).toList())
+@for(Answer answer : page.answers().stream().limit(3).toList())
 @if(!answer.name().isEmpty())
 #### ${answer.name()}
 

@@ -18,9 +18,6 @@ public record Chart(String title, List<Entry> legend, String axis, List<Panel> p
     /** The width of a file, which is the usual width of a README on websites. */
     static final int WIDTH = 760;
 
-    /** Two files of this width fit side by side in a README, and one fits on a phone. */
-    private static final int NARROW_WIDTH = 400;
-
     private static final int MARGIN = 12;
     private static final int GAP = 28;
     private static final int HEAD = 24;
@@ -64,19 +61,11 @@ public record Chart(String title, List<Entry> legend, String axis, List<Panel> p
 
     /** Creates an SVG file with two panels in each row. The note is a line below them, and may be empty. */
     public String file(String note) {
-        return file(note, WIDTH);
-    }
 
-    /** Creates a narrow SVG file of a chart that has one panel. */
-    public String narrowFile() {
-        return file("", NARROW_WIDTH);
-    }
-
-    private String file(String note, int fileWidth) {
         Markup file = new Markup().add("$\n", MarkStyle.Shape.definitions());
-        double top = MARGIN + drawLegend(file, fileWidth);
+        double top = MARGIN + drawLegend(file);
         int columns = Math.min(2, panels.size());
-        double width = (fileWidth - 2.0 * MARGIN - (columns - 1) * GAP) / Math.max(1, columns);
+        double width = (WIDTH - 2.0 * MARGIN - (columns - 1) * GAP) / Math.max(1, columns);
         double[] heights = new double[2];
         for (Panel panel : panels) {
             int column = columns < 2 || heights[0] <= heights[1] ? 0 : 1;
@@ -88,7 +77,7 @@ public record Chart(String title, List<Entry> legend, String axis, List<Panel> p
                 }
                 heights[column] += HEAD - TextWidth.LINE_HEIGHT;
             }
-            PanelDrawing drawing = new PanelDrawing(false, columns == 1 && fileWidth == WIDTH);
+            PanelDrawing drawing = new PanelDrawing(false, columns == 1);
             panel.draw(drawing, legend.stream().map(Entry::look).toList());
             file.add("<svg x=\"$\" y=\"$\"", left + panel.left(), top + heights[column])
                     .add(" width=\"$\" height=\"$\">\n", width - panel.left() - Panel.RIGHT, panel.height())
@@ -97,21 +86,21 @@ public record Chart(String title, List<Entry> legend, String axis, List<Panel> p
         }
         int height = (int) (top + Math.max(heights[0], heights[1]));
         if (!note.isEmpty()) {
-            file.text("quiet", MARGIN, height + 2, TextWidth.PROSE.cutInside(note, fileWidth - 2.0 * MARGIN));
+            file.text("quiet", MARGIN, height + 2, TextWidth.PROSE.cutInside(note, WIDTH - 2.0 * MARGIN));
             height += LINE;
         }
-        return file.file(title, fileWidth, height, WordTable.text(Chart.class, "colours.css") + style());
+        return file.file(title, WIDTH, height, WordTable.text(Chart.class, "colours.css") + style());
     }
 
     /** @return the height of the legend */
-    private double drawLegend(Markup file, int fileWidth) {
+    private double drawLegend(Markup file) {
         double x = MARGIN;
         double y = LEGEND_TOP;
         for (int series : keys()) {
             Entry entry = legend.get(series);
-            String text = TextWidth.PROSE.cutInside(entry.name(), fileWidth - 2.0 * MARGIN - KEY);
+            String text = TextWidth.PROSE.cutInside(entry.name(), WIDTH - 2.0 * MARGIN - KEY);
             double width = KEY + TextWidth.PROSE.of(text);
-            if (x > MARGIN && x + width > fileWidth - MARGIN) {
+            if (x > MARGIN && x + width > WIDTH - MARGIN) {
                 x = MARGIN;
                 y += LINE;
             }
@@ -131,8 +120,7 @@ public record Chart(String title, List<Entry> legend, String axis, List<Panel> p
         return panels.isEmpty() ? "" : legendHtml() + panelsHtml();
     }
 
-    /** The legend alone, for a page in which several charts share it. */
-    public String legendHtml() {
+    private String legendHtml() {
         Markup html = new Markup();
         if (!keys().isEmpty() || !axis.isEmpty()) {
             html.raw("<p class=\"keys\">");
@@ -146,8 +134,7 @@ public record Chart(String title, List<Entry> legend, String axis, List<Panel> p
         return html.toString();
     }
 
-    /** The panels without the legend. */
-    public String panelsHtml() {
+    private String panelsHtml() {
         Markup html = new Markup();
         // If panels have similar heights, they leave no gaps side by side.
         IntSummaryStatistics heights = panels.stream().mapToInt(Panel::height).summaryStatistics();

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.SampleDetails;
 import dev.glomers.runner.archive.SampleRuns;
 import dev.glomers.runner.report.Reports;
 import dev.glomers.runner.report.compare.ComparisonReport;
@@ -33,12 +34,16 @@ final class KeyboardIT {
     private static Path report = Path.of("");
     private static Path seeds = Path.of("");
     private static Path comparison = Path.of("");
+    private static Path cellPage = Path.of("");
     private static Browser browser;
 
     @BeforeAll
     static void writeReportsAndStartTheBrowser() throws IOException {
         Archive archive = Archive.open(folder);
         Path broadcast = SampleRuns.broadcast(archive);
+        String first = Archive.read(broadcast).cells().get(0).id();
+        Archive.addDetail(broadcast, first, SampleDetails.valid());
+        cellPage = Archive.cellFolder(broadcast, first).resolve("cell.html");
         report = Reports.write(Archive.read(broadcast));
         seeds = Reports.write(Archive.read(SampleRuns.seeds(archive, 30)));
         Path again = SampleRuns.broadcast(archive);
@@ -147,32 +152,34 @@ final class KeyboardIT {
     }
 
     @Test
-    void theMarksOfAChartAreReadOneAfterTheOtherAndOpened() throws InterruptedException {
-        browser.open(report, 1280);
-        tabTo("#tradeoff .panels");
+    void theMarksOfAChartAreReadOneAfterTheOther() {
+        browser.open(comparison, 1280);
+        tabTo(".panels");
         String first = browser.the(".tip").getText();
-        assertTrue(first.contains("messages per operation"), first);
+        assertFalse(first.isEmpty());
         browser.focused().sendKeys(Keys.ARROW_RIGHT);
         assertNotEquals(first, browser.the(".tip").getText());
         browser.focused().sendKeys(Keys.ESCAPE);
         assertFalse(browser.the(".tip").isDisplayed());
-        browser.focused().sendKeys(Keys.HOME, Keys.ENTER);
-        browser.await("the cell's page", () -> browser.address().endsWith("/cell.html"));
     }
 
     @Test
     void aDotIsReadAndOpenedByKeysAlone() throws InterruptedException {
         browser.open(report, 1280);
-        tabTo(".tests .panels");
-        assertTrue(browser.the(".tip").getText().contains("flood"), browser.the(".tip")::getText);
+        tabTo(".explorer a");
+        String first = browser.the(".explorer [role=status]").getText();
+        assertTrue(first.contains("flood"), first);
+        browser.focused().sendKeys(Keys.ARROW_RIGHT);
+        assertNotEquals(first, browser.the(".explorer [role=status]").getText());
+        browser.focused().sendKeys(Keys.HOME);
         browser.focused().sendKeys(Keys.ENTER);
         browser.await("the cell's page", () -> browser.address().endsWith("flood/cell.html"));
     }
 
     @Test
     void aKeyOfALegendHidesItsMarksAndShowsThemAgain() {
-        browser.open(report, 1280);
-        tabTo("#tradeoff .keys span");
+        browser.open(cellPage, 1280);
+        tabTo(".keys [role=button]");
         int before = seen();
         browser.focused().sendKeys(Keys.SPACE);
         assertEquals("false", focused("getAttribute('aria-pressed')"));
@@ -182,7 +189,7 @@ final class KeyboardIT {
     }
 
     private static int seen() {
-        return ((Long) browser.script("return [...document.querySelectorAll('#tradeoff .plot use')]"
+        return ((Long) browser.script("return [...document.querySelectorAll('.plot [data-s] > *')]"
                         + ".filter(mark => mark.getClientRects().length).length"))
                 .intValue();
     }

@@ -186,52 +186,22 @@ final class ReportInBrowserIT {
         assertFalse(messages.equals(browser.the("#grid").getText()));
     }
 
-    /** How many marks of a figure can be seen. */
-    private static long marks(String figure) {
-        return (Long) browser.script("return [...document.querySelectorAll('" + figure
-                + " .plot use')].filter(mark => mark.getClientRects().length).length");
-    }
-
-    private static void choose(String select, String option) {
-        browser.script("const select = document.querySelector('" + select + "');"
-                + "select.value = [...select.options].find(option => option.text === '" + option + "').value;"
-                + "select.dispatchEvent(new Event('change')); return true;");
-    }
-
     @Test
-    void theTradeOffShowsTheMetricThatIsChosen() {
+    void theExplorerStandsBesideTheTable() {
         report(broadcast, 1280);
-        assertEquals(4, marks("#tradeoff"), "a mark for each strategy");
-
-        choose("#tradeoff select", "maximum stable latency");
-        assertTrue(marks("#tradeoff") > 0, "the other drawing");
-        assertEquals(1, browser.all("#tradeoff .chart:not([hidden])").size(), "one at a time");
-    }
-
-    @Test
-    void theTradeOffStandsBesideTheTableOfDesigns() {
-        report(broadcast, 1280);
-        var table = browser.the(".designs table").getRect();
-        var chart = browser.the("#tradeoff").getRect();
+        var table = browser.the(".numbers table").getRect();
+        var chart = browser.the(".explorer").getRect();
         assertTrue(chart.getX() >= table.getX() + table.getWidth());
         assertTrue(chart.getY() < table.getY() + table.getHeight());
         assertTrue(chart.getWidth() > 450, () -> chart.getWidth() + " px");
-    }
-
-    @Test
-    void aClickOnAMarkOpensItsCell() throws InterruptedException {
-        report(broadcast, 1280);
-        browser.script("document.querySelector('#tradeoff').scrollIntoView(); return true;");
-        browser.the("#tradeoff .plot use").click();
-        browser.await("the cell's page", () -> browser.address().endsWith("flood/cell.html"));
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1280, 390})
     void aDotOpensThePageOfItsTest(int width) throws InterruptedException {
         report(cases, width);
-        String page = String.valueOf(browser.the("#overview .plot a").getDomAttribute("href"));
-        browser.the("#overview .plot use").click();
+        String page = String.valueOf(browser.the(".explorer a").getDomAttribute("href"));
+        browser.the(".explorer a path").click();
         browser.await("the cell's page", () -> browser.address().endsWith(page));
         assertEquals(List.of("partition: ring"), browser.texts("#faults tbody th"));
     }
@@ -239,10 +209,10 @@ final class ReportInBrowserIT {
     @Test
     void theChartsAreOnTheFirstScreenAndTheFaultsAndTheGridFollow() {
         report(broadcast, 1280);
-        assertTrue(browser.all("#overview .plot").get(0).getRect().getY() < 600);
+        assertTrue(browser.all(".explorer svg").get(0).getRect().getY() < 600);
         assertEquals(
                 List.of("overview", "faults", "schedules", "verdicts"),
-                browser.script("return [...document.querySelectorAll('main > [id]')].slice(0, 4).map(it => it.id)"));
+                browser.script("return [...document.querySelectorAll('section[id]')].slice(0, 4).map(it => it.id)"));
     }
 
     @Test

@@ -4,14 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.archive.Archive;
-import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.cli.Printed;
-import dev.glomers.runner.report.analysis.CaseSummary;
-import dev.glomers.runner.report.analysis.Variation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -37,10 +33,8 @@ final class ConclusionsIT {
     @Test
     void theOverviewShowsThatPartitionsCostRaftOutages() throws IOException {
         run("summary-denies-partition-effect/raft.yaml");
-        CaseSummary summary = CaseSummary.of(
-                        Variation.of(Archive.read(Archive.open(results).runs().get(0))))
-                .get(0);
-        assertEquals(List.of(Metric.MSGS_PER_OP, Metric.OP_P50, Metric.DOWNTIME), summary.metrics());
+        Printed shown = Printed.by("show", "raft", "--metric=downtime", "--by=nemesis", "--results=" + results);
+        assertTrue(shown.out().contains("From no faults to partitions, the time without service"), shown::toString);
     }
 
     @Test

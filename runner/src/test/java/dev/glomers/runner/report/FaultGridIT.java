@@ -78,7 +78,7 @@ final class FaultGridIT {
         assertFalse(markdown.contains("\n## known\n"), markdown);
         String page = Files.readString(run.resolve("report.html"));
         assertTrue(page.contains("<a class=\"chip expected\" href=\"cells/known,nemesis=duplicate/cell.html\">"));
-        assertTrue(page.contains("href=\"cells/sizes,"), "the case with two axes links to its tests");
+        assertTrue(page.contains("<summary>sizes "), "the case with two axes has its own table");
         assertFalse(page.contains("<ol class=\"cases\">"), "cards would repeat its table");
     }
 
@@ -88,5 +88,17 @@ final class FaultGridIT {
 
         assertEquals(4, grid(markdown).size(), markdown);
         assertTrue(markdown.contains("\n## known\n"), markdown);
+    }
+
+    @Test
+    void aRowNamesTheArgumentsOnWhichItsVerdictsDepend() throws IOException {
+        Path run = run(
+                TWO_CASES + MORE_CASES
+                        + "  - {name: stored, workload: broadcast, node: {program: broadcast, args: {strategy: gossip, keep-in: storage}}}");
+
+        for (String file : List.of("report.md", "report.html")) {
+            assertTrue(Files.readString(run.resolve(file)).contains("broadcast (gossip) with keep-in: storage"), file);
+        }
+        assertTrue(Printed.by("show", run.toString()).out().contains("stored has keep-in: storage."));
     }
 }

@@ -14,14 +14,14 @@ import dev.glomers.runner.archive.OutputFile;
 import dev.glomers.runner.archive.PackedCells;
 import dev.glomers.runner.archive.RunSummary;
 import dev.glomers.runner.archive.RunTable;
-import dev.glomers.runner.report.analysis.RunSteps;
 import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.report.format.ProvenanceLines;
 import dev.glomers.runner.report.format.SafeText;
 import dev.glomers.runner.report.format.StatusMark;
 import dev.glomers.runner.report.index.Highlight;
+import dev.glomers.runner.report.index.History;
+import dev.glomers.runner.report.index.HistoryChart;
 import dev.glomers.runner.report.index.ListedRun;
-import dev.glomers.runner.report.index.RunSeries;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -41,24 +41,29 @@ public record ArchiveReport(
         Archive archive, boolean isLive, String title, List<Section> experiments, List<String> problems) {
     public static final String FILE = "index.html";
 
-    /** The maximum number of runs that the page reads and shows for each experiment. */
-    private static final int SHOWN = RunSteps.MAX_RUNS;
+    /** The maximum number of runs that the page lists for each experiment. Its history has all of them. */
+    private static final int SHOWN = 50;
 
     private static final int HUNTS_SHOWN = 30;
     private static final DateTimeFormatter DATE =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    /** The newest runs and hunts of an experiment, with the newest run's question, its matrix and leading table, and the main metrics over time. */
+    /** The newest runs and hunts of an experiment, with the newest run's question, its answer, and its history. */
     public record Section(
             String name,
             String question,
             List<Answer> answers,
             List<RunComparisons.Link> comparisons,
             Optional<Highlight> highlight,
-            List<RunSeries> series,
+            List<HistoryChart> histories,
             List<Row> rows,
             int older,
             List<HuntRow> hunts) {
+        public String explorerData() {
+            return PageData.json(
+                    histories.stream().flatMap(chart -> chart.data().stream()).toList());
+        }
+
         /**
          * The user's experiments come first, the most recent one on top. Those whose newest run is packed follow,
          * as after a clone or a build. Nobody chose their order in time, so the one with the most tests leads.
@@ -87,8 +92,7 @@ public record ArchiveReport(
             String grade,
             StatusMark mark,
             String remark,
-            List<RunComparisons.Link> comparisons,
-            List<RunSteps.Shown> steps) {}
+            List<RunComparisons.Link> comparisons) {}
 
     /** @param link to the report, or to the directory on a server; may be empty */
     public record HuntRow(String link, HuntManifest hunt) {
@@ -148,20 +152,16 @@ public record ArchiveReport(
 
     private void add(String name, List<Path> directories, RunComparisons comparisons) {
         List<ListedRun> runs = new ArrayList<>();
-        RunSteps runSteps = new RunSteps();
-        for (Path directory : directories.subList(0, Math.min(SHOWN, directories.size()))) {
-            read(directory, RunTable::read).ifPresent(table -> {
-                runs.add(new ListedRun(directory, address(directory), link(directory), table));
-                runSteps.add(table);
-            });
+        for (Path directory : directories) {
+            read(directory, RunTable::read)
+                    .ifPresent(table -> runs.add(new ListedRun(directory, address(directory), link(directory), table)));
         }
-        Map<Integer, List<RunSteps.Shown>> steps = runSteps.find();
         List<Row> rows = new ArrayList<>();
-        for (int index = 0; index < runs.size(); index++) {
+        for (int index = 0; index < Math.min(SHOWN, runs.size()); index++) {
             ListedRun run = runs.get(index);
             Optional<ListedRun> previous =
                     runs.stream().skip(index + 1).filter(run::hasEngineOf).findFirst();
-            rows.add(row(run, comparisons.ofRow(run, previous), steps.getOrDefault(index, List.of())));
+            rows.add(row(run, comparisons.ofRow(run, previous)));
         }
         List<HuntRow> hunts = archive.huntsOf(name).stream()
                 .limit(HUNTS_SHOWN)
@@ -179,9 +179,9 @@ public record ArchiveReport(
                 answers(runs, hunts),
                 comparisons.saved(newestOfEachHarness(runs)),
                 Highlight.of(runs),
-                RunSeries.of(runs),
+                History.of(runs).stream().map(HistoryChart::of).toList(),
                 rows,
-                Math.max(0, directories.size() - SHOWN),
+                Math.max(0, runs.size() - SHOWN),
                 hunts));
     }
 
@@ -209,7 +209,7 @@ public record ArchiveReport(
         return IfReadable.get(() -> reader.apply(directory), problem -> problems.add(SafeText.at(problem, 300)));
     }
 
-    private static Row row(ListedRun run, List<RunComparisons.Link> comparisons, List<RunSteps.Shown> steps) {
+    private static Row row(ListedRun run, List<RunComparisons.Link> comparisons) {
         long met = run.table().count("grade", "met");
         long missed = run.table().count("grade", "missed");
         long notRun = run.table().count("status", "not-run");
@@ -226,7 +226,7 @@ public record ArchiveReport(
         remarks.removeIf(String::isEmpty);
         String name =
                 Archive.experimentOf(run.directory()) + "/" + run.directory().getFileName();
-        return new Row(name, run.link(), run.summary(), grade, mark, String.join(", ", remarks), comparisons, steps);
+        return new Row(name, run.link(), run.summary(), grade, mark, String.join(", ", remarks), comparisons);
     }
 
     public static String date(Instant start) {

@@ -13,16 +13,16 @@ import java.util.stream.Stream;
 /** The style sheets and scripts of a page, by name. The page contains them, so it needs no network. */
 public enum Assets {
     REPORT(
-            "report charts sidebyside overview faults",
-            "page run theme commands detail grid nodes table charts marks start"),
+            "report charts sidebyside explorer overview faults",
+            "page run theme commands detail grid nodes table charts plot explorer marks start"),
     CELL("report charts faults", "page theme charts commands cell"),
     NODE("report node", ""),
     HUNT("report charts hunt", "page theme charts hunt"),
     COMPARISON("charts compare", "page charts comparison"),
     /** For the pages that only a server has. None of them has a chart. */
     SERVER("report server", "page theme live"),
-    INDEX("report sidebyside index", "page theme commands pick index"),
-    LIVE_INDEX("report server sidebyside index", "page theme commands pick live");
+    INDEX("report charts sidebyside explorer index", "page theme commands plot explorer history pick index"),
+    LIVE_INDEX("report server charts sidebyside explorer index", "page theme commands plot explorer history pick live");
 
     private static final TemplateEngine TEMPLATES = TemplateEngine.createPrecompiled(ContentType.Html);
     private final String styles;

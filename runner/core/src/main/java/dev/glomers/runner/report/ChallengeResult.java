@@ -5,7 +5,7 @@ import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Metric;
-import dev.glomers.runner.report.analysis.CaseMetrics;
+import dev.glomers.runner.report.effects.Sample;
 import dev.glomers.runner.report.format.Markdown;
 import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.report.format.StatusMark;
@@ -47,7 +47,7 @@ public record ChallengeResult(
     }
 
     Optional<Double> figure(Metric of) {
-        return CaseMetrics.mean(
+        return Sample.meanOf(
                 cells.stream().filter(cell -> cell.status() == CellStatus.VALID).toList(), of);
     }
 

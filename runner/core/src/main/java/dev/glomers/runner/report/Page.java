@@ -2,6 +2,7 @@ package dev.glomers.runner.report;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.glomers.checkers.drawing.Chart;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Run;
@@ -11,14 +12,20 @@ import dev.glomers.runner.report.analysis.TunedRun;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.analysis.VerdictGrid;
 import dev.glomers.runner.report.answer.Answer;
+import dev.glomers.runner.report.answer.CaseAnswer;
 import dev.glomers.runner.report.answer.Overview;
 import dev.glomers.runner.report.chart.ChartData;
+import dev.glomers.runner.report.chart.DotChart;
+import dev.glomers.runner.report.chart.ExplorerData;
 import dev.glomers.runner.report.chart.Figure;
 import dev.glomers.runner.report.chart.TradeoffPicture;
 import dev.glomers.runner.report.effects.EffectTable;
 import dev.glomers.runner.report.format.Markdown;
 import dev.glomers.runner.report.format.SafeText;
+import dev.glomers.runner.report.format.SettingWords;
 import dev.glomers.runner.report.format.StatusMark;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * {@code report.html}, which needs neither a network nor the run's directory. Parts that a run does not have are null.
  *
- * @param sections the charts of the first screen
+ * @param answers the first one leads the page
  * @param figures pictures of the whole run, such as that of the candidates of a tuning
  * @param effects the text of {@code effects.csv}; empty if the run has none
  */
@@ -38,7 +45,7 @@ public record Page(
         CellAddresses addresses,
         RunConclusion answer,
         String setup,
-        List<ChartSection> sections,
+        List<Answer> answers,
         FaultTable faults,
         List<Figure> figures,
         String effects,
@@ -65,14 +72,14 @@ public record Page(
         Run run = variation.run();
         NodeTable nodes = NodeTable.of(variation).orElse(null);
         TunedRun tuned = TunedRun.of(run).orElse(null);
-        Setup setup = new Setup(variation);
+
         boolean isMatrix = hasCharts && tuned == null;
         return new Page(
                 variation,
                 addresses,
                 RunConclusion.of(variation),
-                setup.ofRun(),
-                isMatrix ? ChartSection.of(variation, setup, addresses) : List.of(),
+                new Setup(variation).ofRun(),
+                Answer.of(variation),
                 isMatrix ? FaultTable.of(variation) : FaultTable.NONE,
                 hasCharts && tuned != null
                         ? TradeoffPicture.of(ChartData.of(run, addresses::of), tuned).stream()
@@ -87,16 +94,53 @@ public record Page(
     /** The SVG files that {@code report.md} shows, by name. */
     Map<String, String> pictures() {
         Map<String, String> files = new TreeMap<>();
-        for (ChartSection section : sections) {
-            section.entries().forEach(entry -> files.put(entry.file(), entry.svg()));
-            section.tradeoff()
-                    .map(Figure::first)
-                    .ifPresent(it -> files.put(it.file(), it.chart().file()));
-        }
+        comparisonsOfCases()
+                .forEach(answer -> files.put(chartFile(answer), chart(answer).file()));
         figures.stream()
                 .map(Figure::first)
                 .forEach(it -> files.put(it.file(), it.chart().file()));
         return files;
+    }
+
+    public List<CaseAnswer> comparisonsOfCases() {
+        return answers.stream()
+                .filter(CaseAnswer.class::isInstance)
+                .map(CaseAnswer.class::cast)
+                .toList();
+    }
+
+    public Chart chart(CaseAnswer comparison) {
+        return DotChart.of(comparison.summary(), ChartData.of(run(), addresses::of)::link);
+    }
+
+    public String chartFile(CaseAnswer comparison) {
+        return "report-%s-%s.svg"
+                .formatted(
+                        comparisonsOfCases().indexOf(comparison) + 1,
+                        comparison.summary().metrics().get(0).label());
+    }
+
+    /** Whether the explorer comes after the verdicts, because the run has measurements but no comparison. */
+    public boolean hasOnlyExplorer() {
+        return comparisonsOfCases().isEmpty()
+                && tuned == null
+                && nodes == null
+                && run().cells().stream()
+                                .filter(cell -> !cell.metrics().isEmpty())
+                                .count()
+                        > 1;
+    }
+
+    public String explorerData() {
+        return PageData.json(ExplorerData.of(variation, comparisonsOfCases()));
+    }
+
+    public static String explorerLink(CaseAnswer comparison) {
+        return "#case=" + URLEncoder.encode(comparison.name(), StandardCharsets.UTF_8);
+    }
+
+    public String setupWithFaults() {
+        return (setup + ". " + faults.schedules().sentence()).strip();
     }
 
     public Run run() {
@@ -130,7 +174,7 @@ public record Page(
     /** The tests without repeats that neither a grid nor an answer covers. For many, their table is easier to read. */
     public List<CellRecord> cards() {
         Set<CellRecord> covered = new HashSet<>(grid == null ? List.of() : grid.cells());
-        Answer.of(variation).forEach(it -> covered.addAll(it.cells()));
+        answers.forEach(it -> covered.addAll(it.cells()));
         List<CellRecord> others = variation.groups().stream()
                 .filter(group -> !group.isRepeated())
                 .map(CellGroup::first)
@@ -141,12 +185,14 @@ public record Page(
 
     /** Whether the grid of faults or the scaling limits come before the charts, since they answer for several cases. */
     public boolean beginsWithOverview() {
-        return Answer.of(variation).stream().limit(1).anyMatch(Overview.class::isInstance);
+        return answers.stream().limit(1).anyMatch(Overview.class::isInstance);
     }
 
     /** Whether one table covers the run. */
     public boolean hasOneTable() {
-        return sections.size() == 1 && sections.get(0).answer() != null && !hasGridOfFaults();
+        return answers.size() == 1
+                && !beginsWithOverview()
+                && answers.get(0).name().isEmpty();
     }
 
     /** Whether the sentences above that table already say what was missed. They speak only of limits. */
@@ -158,12 +204,17 @@ public record Page(
         return grid != null && grid.isOfFaults();
     }
 
+    public String setupOf(CaseAnswer comparison) {
+        return comparison.name().isEmpty() ? "" : new Setup(variation).ofCase(comparison.cells());
+    }
+
     public String setupOf(VerdictGrid ofFaults) {
         return Setup.ofOptions(ofFaults.cells());
     }
 
     public String programOf(VerdictGrid.Row row) {
-        return SafeText.visible(Setup.program(row.cells()));
+        String arguments = SettingWords.arguments(row.cells().get(0));
+        return SafeText.visible(Setup.program(row.cells())) + (arguments.isEmpty() ? "" : " with " + arguments);
     }
 
     /** JSON for the scripts, safe in a script element. */

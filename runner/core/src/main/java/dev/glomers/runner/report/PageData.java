@@ -41,14 +41,18 @@ record PageData(Variation variation, CellAddresses addresses, int longestText, M
 
     private record Mark(String name, String sign, String meaning) {}
 
-    /** Escapes characters that would end the script element or start a comment. */
     static String of(Variation variation, CellAddresses addresses) {
         long texts = variation.cells().stream()
                 .mapToLong(cell ->
                         cell.otherWarnings().size() + (cell.explanation().isEmpty() ? 0 : 1))
                 .sum();
         int longest = (int) Math.max(SHORTEST_TEXT, Math.min(MAX_TEXT_LENGTH, ROOM_FOR_TEXT / Math.max(1, texts)));
-        return MAPPER.writeValueAsString(new PageData(variation, addresses, longest, new LinkedHashMap<>()).tree())
+        return json(new PageData(variation, addresses, longest, new LinkedHashMap<>()).tree());
+    }
+
+    /** Escapes characters that would end the script element or start a comment. */
+    static String json(Object data) {
+        return MAPPER.writeValueAsString(data)
                 .replace("<", "\\u003c")
                 .replace(">", "\\u003e")
                 .replace("&", "\\u0026")

@@ -41,7 +41,12 @@ public final class Reports {
      * @return the HTML report that links to the pages of the cells
      */
     public static Path write(Run run) {
-        Variation variation = Variation.of(run);
+        return write(Variation.of(run));
+    }
+
+    /** The same for a run whose comparison the command line may have chosen. */
+    public static Path write(Variation variation) {
+        Run run = variation.run();
         if (!PackedCells.areIn(run.directory())) {
             CellPage.write(variation, new CellAddresses(run, true).cellsWithPages());
             return writeReports(Page.of(variation));
@@ -97,8 +102,8 @@ public final class Reports {
     }
 
     /** Writes Markdown for a comment on a pull request. */
-    public static void writeSummary(Run run, Path file) {
-        OutputFile.write(file, Markdown.render("summary.jte", Page.ofVerdicts(Variation.of(run))));
+    public static void writeSummary(Variation variation, Path file) {
+        OutputFile.write(file, Markdown.render("summary.jte", Page.ofVerdicts(variation)));
     }
 
     /** Writes the files of these pictures, and deletes those of an earlier report that are no longer needed. */

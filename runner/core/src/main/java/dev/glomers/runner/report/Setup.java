@@ -28,7 +28,6 @@ final class Setup {
     private static final String SEPARATOR = " · ";
     private static final int MAX_LISTED = 6;
     private static final int MAX_VALUE_LENGTH = 60;
-    private static final List<String> PROGRAM = List.of("node", "program", "command", "bin");
     private static final List<String> FIRST_OPTIONS = List.of("node-count", "rate", "time-limit", "latency", "nemesis");
 
     private final Variation variation;
@@ -103,7 +102,7 @@ final class Setup {
         Set<String> names = new LinkedHashSet<>(FIRST_OPTIONS);
         names.addAll(first.parameters().keySet());
         names.removeIf(
-                name -> PROGRAM.contains(name) || name.equals("strategy") || CellGroup.REPETITION.contains(name));
+                name -> Axes.PROGRAM.contains(name) || name.equals("strategy") || CellGroup.REPETITION.contains(name));
         if (fixed(cells, "workload").equals(fixed(cells, "program"))) {
             names.remove("workload");
         }
@@ -116,7 +115,7 @@ final class Setup {
 
     /** {@code lin-kv (raft)}; empty if the program is an axis. */
     static String program(List<CellRecord> cells) {
-        String program = PROGRAM.stream()
+        String program = Axes.PROGRAM.stream()
                 .flatMap(name -> fixed(cells, name).stream())
                 .findFirst()
                 .orElse("");

@@ -1,5 +1,6 @@
 package dev.glomers.runner.report;
 
+import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -15,15 +16,18 @@ import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.archive.SampleRuns;
 import dev.glomers.runner.report.format.StatusMark;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class ArchiveReportIT {
@@ -79,7 +83,7 @@ final class ArchiveReportIT {
         String page = page();
 
         assertEquals(2, page.split(">quick</span>", -1).length);
-        assertTrue(page.contains("oldest run first: 1, 2\""), page);
+        assertEquals(List.of("1, 2"), trends());
     }
 
     @Test
@@ -103,16 +107,13 @@ final class ArchiveReportIT {
     }
 
     @Test
-    void aTrendIsMadeOfRunsOfTheSameCellsOnly() throws IOException {
+    void aRunOfSomeTestsIsPartOfTheirHistory() throws IOException {
         run("trial", "?", 4, "a", "b");
         run("trial", "?", 99, "a");
         run("trial", "?", 3, "a", "b");
         run("trial", "?", 2, "a", "b");
 
-        String page = page();
-
-        assertTrue(page.contains("messages per operation, oldest run first: 4, 3, 2\""), page);
-        assertTrue(page.contains("3 runs of the same 2 tests on the simulator"), page);
+        assertEquals(List.of("4, 99, 3, 2"), trends());
     }
 
     @Test
@@ -131,28 +132,12 @@ final class ArchiveReportIT {
         String page = page();
 
         for (String step : List.of(
-                "<span class=\"step\">undecided: a, messages per operation 24 → 31.5</span>",
-                "<span class=\"step\">better: b, messages per operation 31.5 → 12</span>",
+                "<span class=\"step worse\">maybe worse: a, messages per operation 24 → 31.5 (1.31 ×)</span>",
+                "<span class=\"step\">better: a, messages per operation 31.5 → 12 (0.38 ×)</span>",
                 "<span class=\"step worse\">worse: a fails since here</span>")) {
             assertEquals(page.indexOf(step), page.lastIndexOf(step), page);
             assertTrue(page.contains(step), page);
         }
-    }
-
-    @Test
-    void eachCaseHasATrendAndNoneIsTheDelayOfTheHarness() throws IOException {
-        List<SampleCells> cells = List.of(
-                SampleCells.cell("echo").named("echo").with(Metric.OP_P95, 0.266),
-                SampleCells.cell("3a").named("3a").with(Metric.STABLE_MAX, 1),
-                SampleCells.cell("3d").named("3d").with(Metric.MSGS_PER_OP, 7));
-        for (int run = 0; run < 2; run++) {
-            SampleRuns.write(archive(), "trial", "?", cells, cells.size());
-        }
-
-        String page = page();
-
-        assertTrue(page.contains("<dt>3d</dt>"), page);
-        assertFalse(page.contains(" ms<"), page);
     }
 
     @Test
@@ -183,19 +168,17 @@ final class ArchiveReportIT {
         return run;
     }
 
-    private static String textOf(String html) {
-        return html.replaceAll("<[^>]*>", " ").replaceAll("\\s+", " ");
-    }
-
     private void runOf(SampleCells... cells) {
         SampleRuns.write(archive(), "trial", "?", List.of(cells), cells.length);
     }
 
     private List<String> trends() throws IOException {
-        return Pattern.compile("oldest run first: ([^\"]*)")
+        return Pattern.compile("\"means\":\\[(.*?)]")
                 .matcher(page())
                 .results()
-                .map(found -> found.group(1))
+                .map(found -> Stream.of(found.group(1).split(",", -1))
+                        .map(mean -> mean.equals("null") ? "–" : new BigDecimal(mean).toPlainString())
+                        .collect(joining(", ")))
                 .toList();
     }
 
@@ -207,7 +190,7 @@ final class ArchiveReportIT {
         }
         run("trial", "?", 99, "a");
 
-        assertEquals(List.of("1, 2", "10, 20"), trends());
+        assertEquals(List.of("1, 2, 99", "10, 20"), trends());
     }
 
     @Test
@@ -218,17 +201,17 @@ final class ArchiveReportIT {
                     SampleCells.at(Map.of("strategy", "epoch")).with(Metric.MSGS_PER_OP, messages));
         }
 
-        assertEquals(List.of("10, 20", "1, 2"), trends());
+        assertEquals(List.of("10, 20, 1, 2"), trends());
     }
 
     @Test
-    void aTrendLeavesOutRunsWithOtherOptionsOrWithFailedTests() throws IOException {
+    void aTrendHasNoMeanForFailedTests() throws IOException {
         runOf(SampleCells.cell("a").with(Metric.MSGS_PER_OP, 1));
         runOf(SampleCells.cell("a").with(Metric.MSGS_PER_OP, 50).with(Map.of("rate", "7")));
         runOf(SampleCells.cell("a").with(Metric.MSGS_PER_OP, 60).ended(CellStatus.INVALID, 1, "lost"));
         runOf(SampleCells.cell("a").with(Metric.MSGS_PER_OP, 2));
 
-        assertEquals(List.of("1, 2"), trends());
+        assertEquals(List.of("1, 50, –, 2"), trends());
     }
 
     @Test
@@ -250,7 +233,7 @@ final class ArchiveReportIT {
     }
 
     @Test
-    void anExperimentShowsTheLeadingTableOfItsReport() throws IOException {
+    void anExperimentShowsTheAnswerOfItsRunOnMaelstrom() throws IOException {
         runOf(
                 SampleCells.at(Map.of("strategy", "tree"))
                         .with(Metric.MSGS_PER_OP, 12.7)
@@ -258,15 +241,15 @@ final class ArchiveReportIT {
                 SampleCells.at(Map.of("strategy", "epoch"))
                         .with(Metric.MSGS_PER_OP, 1.9)
                         .with(Metric.STABLE_P50, 229));
-        Path run = archive().runs().get(0);
-        String report = Files.readString(Reports.write(Archive.read(run)));
+        String report = Files.readString(
+                Reports.write(Archive.read(movedToMaelstrom(archive().runs().get(0)))));
+        runOf(
+                SampleCells.at(Map.of("strategy", "tree")).with(Metric.MSGS_PER_OP, 1),
+                SampleCells.at(Map.of("strategy", "epoch")).with(Metric.MSGS_PER_OP, 9));
 
-        String page = page();
-
-        int start = page.indexOf("<table", page.indexOf("</table>"));
-        String table = page.substring(start, page.indexOf("</table>", start));
-        // The report adds the colours of its charts.
-        assertTrue(textOf(report).contains(textOf(table)), table);
+        String sentence = "epoch has the fewest messages per operation (1.9 against 12.7 for tree).";
+        assertTrue(report.contains(sentence));
+        assertTrue(page().contains(sentence));
 
         PageLinks.of(folder.resolve(ArchiveReport.FILE))
                 .forEach(file -> assertTrue(Files.exists(file), file::toString));
@@ -337,37 +320,6 @@ final class ArchiveReportIT {
     }
 
     @Test
-    void aTrendHasAScaleFromZeroAndItsLineMovesOnlyAtAClearChange() throws IOException {
-        for (double messages : new double[] {22, 28, 99.5}) {
-            run("trial", "?", messages, "a");
-        }
-
-        String page = page();
-
-        for (String part :
-                List.of(">100</text>", ">0</text>", "cy=\"25\"", "cy=\"23\"", "points=\"0,24 55,24 110,0\"")) {
-            assertTrue(page.contains(part), part + " is not in " + page);
-        }
-    }
-
-    @Test
-    void theMatrixLeadsToTheTestThatFailedAndARunOfOneTestDoesNotHideIt() throws IOException {
-        runOf(
-                SampleCells.at(Map.of("node-count", "3", "nemesis", "none")),
-                SampleCells.at(Map.of("node-count", "5", "nemesis", "kill", "repeat", "1")),
-                SampleCells.at(Map.of("node-count", "5", "nemesis", "kill", "repeat", "2"))
-                        .ended(CellStatus.INVALID, 1, "lost"));
-        run("trial", "?", 1, "a");
-        archive().runs().forEach(run -> Reports.write(Archive.read(run)));
-
-        String page = page();
-
-        String matrix = page.substring(page.indexOf("<table"), page.indexOf("</table>"));
-        assertEquals(" no faults kill 3 nodes ✓ 1 5 nodes ✗ 1 of 2 ", textOf(matrix));
-        assertTrue(matrix.contains("Z/report.html#c2\"><b>✗"), matrix);
-    }
-
-    @Test
     void aRunWhoseFailureIsExpectedHasTheMarkOfAGoodOne() {
         RunVerdict.Outcome expected = new RunVerdict.Outcome(CellStatus.INVALID, Grade.MET);
         RunVerdict.Outcome unexpected = new RunVerdict.Outcome(CellStatus.INVALID, Grade.MISSED);
@@ -385,5 +337,32 @@ final class ArchiveReportIT {
 
         assertTrue(page().contains(run.getFileName() + "/report.html"));
         assertTrue(Files.exists(run.resolve("cells/a/cell.html")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 2", "60, 125"})
+    void aStepAnywhereInTheHistoryNamesWhatGotWorseFirstAndTheChangedOption(int step, int runs) throws IOException {
+        for (int run = 0; run < runs; run++) {
+            boolean isBatched = run >= step;
+            runOf(SampleCells.cell("a")
+                    .seeded(1)
+                    .with(Map.of("flush", isBatched ? "1s" : "100ms"))
+                    .with(Metric.MSGS_PER_OP, isBatched ? 1 : 40)
+                    .with(Metric.STABLE_MAX, isBatched ? 980 : 140));
+        }
+
+        List<String> steps = Pattern.compile("<span class=\"step.*?>(.*?)<")
+                .matcher(page())
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+
+        assertEquals(
+                List.of(
+                        "maybe worse: a, maximum stable latency 140 → 980 ms (7 ×)",
+                        "better: a, messages per operation 40 → 1 (0.025 ×)",
+                        "changed: flush 100ms → 1s"),
+                steps);
+        assertTrue(page().contains(">20261123T103000Z-" + (step + 1) + ", commit"));
     }
 }

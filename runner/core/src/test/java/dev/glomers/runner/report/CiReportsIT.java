@@ -10,6 +10,7 @@ import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.archive.SampleRuns;
+import dev.glomers.runner.report.analysis.Variation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -114,7 +115,7 @@ final class CiReportsIT {
     @Test
     void aCommentBeginsWithWhatWentWrong() throws Exception {
         Path file = folder.resolve("summary.md");
-        Reports.writeSummary(oneOfEach(), file);
+        Reports.writeSummary(Variation.of(oneOfEach()), file);
         assertEquals(
                 """
                 ### ✗ trial: Of 6 tests, 1 is invalid, 1 crashed, 1 was not run, and 3 are valid, but 1 of them misses an expectation.
@@ -136,7 +137,7 @@ final class CiReportsIT {
                         SampleCells.cell("cell-" + i).expectValid().ended(CellStatus.INVALID, 1, "Lost ".repeat(1000)))
                 .toList();
         Path file = folder.resolve("summary.md");
-        Reports.writeSummary(run("Does it hold?", cells, 1000), file);
+        Reports.writeSummary(Variation.of(run("Does it hold?", cells, 1000)), file);
         String text = Files.readString(file);
         assertTrue(text.length() < 65_536, "characters: " + text.length());
         assertTrue(text.contains("And 950 tests more, in the report."), text);

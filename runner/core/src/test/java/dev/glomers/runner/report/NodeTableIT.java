@@ -11,6 +11,7 @@ import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.archive.SampleNodes;
 import dev.glomers.runner.archive.SampleRuns;
+import dev.glomers.runner.report.analysis.Variation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -163,7 +164,7 @@ final class NodeTableIT {
     @Test
     void aCommentHasTheTableWithoutLinksAndThenWhatWentWrong() throws IOException {
         Path file = folder.resolve("summary.md");
-        Reports.writeSummary(small(), file);
+        Reports.writeSummary(Variation.of(small()), file);
         String summary = Files.readString(file);
         assertTrue(summary.contains("| **bob** | 0/1 | ✗ | · |"), summary);
         assertTrue(summary.contains("| ✗ | 3a-single, bob | invalid |"), summary);

@@ -1,6 +1,5 @@
 package dev.glomers.runner.cli.archive;
 
-import dev.glomers.bench.support.Nearest;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.Baselines;
@@ -24,7 +23,6 @@ import dev.glomers.runner.report.compare.MoreSeeds;
 import dev.glomers.runner.support.UserError;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -285,18 +283,7 @@ public final class CompareCommand extends ArchiveCommand {
     }
 
     private List<Metric> metrics() {
-        if (metrics.isEmpty()) {
-            return ComparisonReport.USUAL_METRICS;
-        }
-        List<String> known = Arrays.stream(Metric.values()).map(Metric::label).toList();
-        return metrics.stream()
-                .map(String::strip)
-                .map(name -> Metric.of(name)
-                        .orElseThrow(() -> new UserError(
-                                "--metric: found \"" + name + "\"\n    expected one of " + String.join(", ", known)
-                                        + "\n    " + Nearest.hint(name, known) + "\nSee `glomers help metrics`.")))
-                .distinct()
-                .toList();
+        return metrics.isEmpty() ? ComparisonReport.USUAL_METRICS : ComparisonOption.metricsNamed(metrics);
     }
 
     private Format format() {

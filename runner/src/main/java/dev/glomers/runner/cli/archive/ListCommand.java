@@ -4,6 +4,7 @@ import static dev.glomers.runner.support.TextTable.figure;
 import static dev.glomers.runner.support.TextTable.text;
 
 import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.runner.archive.Grade;
@@ -18,14 +19,17 @@ import dev.glomers.runner.cli.common.ArchiveOption;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.FormatOption;
 import dev.glomers.runner.cli.common.Terminal;
-import dev.glomers.runner.report.analysis.RunSteps;
 import dev.glomers.runner.report.format.ProvenanceLines;
+import dev.glomers.runner.report.index.History;
+import dev.glomers.runner.report.index.HistoryChart;
+import dev.glomers.runner.report.index.ListedRun;
 import dev.glomers.runner.support.TextTable;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
@@ -81,20 +85,21 @@ public final class ListCommand extends ArchiveCommand {
 
     /** The runs. Their remarks also say what is worse or better since a run. */
     private List<Row> rows(List<Path> runs) {
-        Map<String, RunSteps> steps = new LinkedHashMap<>();
-        Map<String, List<Row>> rows = new LinkedHashMap<>();
-        List<Row> all = read(runs, RunTable::read, (directory, table) -> {
-            String experiment = Archive.experimentOf(directory);
-            steps.computeIfAbsent(experiment, name -> new RunSteps()).add(table);
-            Row row = row(directory, table);
-            rows.computeIfAbsent(experiment, name -> new ArrayList<>()).add(row);
-            return row;
-        });
-        steps.forEach((experiment, found) -> found.find().forEach((run, shown) -> {
-            Row row = rows.getOrDefault(experiment, List.of()).get(run);
-            shown.forEach(step -> row.remarks().add(step.text()));
-        }));
-        return all;
+        List<ListedRun> listed =
+                read(runs, RunTable::read, (directory, table) -> new ListedRun(directory, "", "", table));
+        Map<Path, Row> rows = new LinkedHashMap<>();
+        listed.forEach(run -> rows.put(run.directory(), row(run.directory(), run.table())));
+        for (List<ListedRun> ofExperiment : CellGroup.by(listed, run -> Archive.experimentOf(run.directory()))
+                .values()) {
+            for (History history : History.of(ofExperiment)) {
+                HistoryChart.of(history).remarks().forEach((run, remarks) -> {
+                    Row row = Objects.requireNonNull(
+                            rows.get(history.runs().get(run).listed().directory()));
+                    remarks.forEach(remark -> row.remarks().add(remark.text()));
+                });
+            }
+        }
+        return List.copyOf(rows.values());
     }
 
     private void print(TextTable<Row> table, List<Row> rows) {

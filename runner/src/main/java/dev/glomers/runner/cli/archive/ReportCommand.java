@@ -11,6 +11,7 @@ import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.engine.store.StoreReader;
 import dev.glomers.runner.report.ArchiveReport;
 import dev.glomers.runner.report.Reports;
+import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.hunt.HuntJUnitXml;
 import dev.glomers.runner.report.hunt.HuntReport;
 import dev.glomers.runner.support.UserError;
@@ -38,6 +39,9 @@ public final class ReportCommand extends ArchiveCommand {
     private String name = "";
 
     @Mixin
+    private ComparisonOption comparison = new ComparisonOption();
+
+    @Mixin
     private CiOption ci = new CiOption();
 
     @Override
@@ -47,6 +51,7 @@ public final class ReportCommand extends ArchiveCommand {
         Path experiment = directory.toAbsolutePath().normalize().resolveSibling("");
         Archive around = Archive.open(experiment.resolveSibling(""));
         if (HuntRecord.isHunt(directory)) {
+            comparison.refuseFor("a hunt");
             HuntRecord hunt = HuntRecord.read(directory);
             ci.write(hunt);
             out().println("Report: " + HuntReport.write(hunt, around));
@@ -54,9 +59,10 @@ public final class ReportCommand extends ArchiveCommand {
             return ExitCode.MET;
         }
         Run run = Archive.read(directory);
+        Variation chosen = comparison.appliedTo(run);
         addMissingDetails(run);
-        Path report = Reports.write(run);
-        ci.write(run);
+        Path report = Reports.write(chosen);
+        ci.write(chosen);
         out().println("Report: " + report);
         // The directory of a run may have been copied out of its archive.
         if (Archive.experimentOf(directory).equals(run.manifest().experiment())) {
@@ -123,11 +129,15 @@ public final class ReportCommand extends ArchiveCommand {
         }
 
         public void write(Run run) {
+            write(Variation.of(run));
+        }
+
+        private void write(Variation chosen) {
             if (junit != null) {
-                Reports.writeJUnitXml(run, junit);
+                Reports.writeJUnitXml(chosen.run(), junit);
             }
             if (summary != null) {
-                Reports.writeSummary(run, summary);
+                Reports.writeSummary(chosen, summary);
             }
         }
     }

@@ -3,18 +3,26 @@ package dev.glomers.runner.cli.archive;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.HuntRecord;
+import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunManifest;
+import dev.glomers.runner.archive.RunTable;
 import dev.glomers.runner.cli.common.ArchiveAsJson;
 import dev.glomers.runner.cli.common.ArchiveCommand;
+import dev.glomers.runner.cli.common.ArchiveOption;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.FormatOption;
 import dev.glomers.runner.cli.common.Terminal;
+import dev.glomers.runner.cli.summary.HistoryScreen;
 import dev.glomers.runner.cli.summary.HuntScreen;
 import dev.glomers.runner.cli.summary.RunScreen;
 import dev.glomers.runner.report.format.ProvenanceLines;
+import dev.glomers.runner.report.index.History;
+import dev.glomers.runner.report.index.ListedRun;
+import dev.glomers.runner.support.UserError;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,9 +34,10 @@ import picocli.CommandLine.Parameters;
                 Show the results of one run or hunt.
 
                 The command prints the experiment's question, the engine and the versions, the result of each test,
-                and the path of the report.
+                and the path of the report. With `--metric` or `--by`, it prints only that comparison.
                 """, footer = """
                 glomers show gossip-glomers
+                glomers show broadcast --metric stable-latency.max --by latency
                 """)
 public final class ShowCommand extends ArchiveCommand {
     @Parameters(
@@ -39,17 +48,46 @@ public final class ShowCommand extends ArchiveCommand {
     private String name = "";
 
     @Mixin
+    private ComparisonOption comparison = new ComparisonOption();
+
+    @Mixin
     private FormatOption format = new FormatOption();
 
     @Override
     protected ExitCode run() {
         Optional<Path> hunt = archive.open().hunt(name);
+        if (format.isJson()) {
+            comparison.refuseFor("--format json");
+        }
         if (hunt.isPresent()) {
+            comparison.refuseFor("a hunt");
             show(HuntRecord.read(hunt.get()));
+        } else if (comparison.isByRun()) {
+            showHistory(archive.run(name).toAbsolutePath().normalize());
+        } else if (comparison.isGiven()) {
+            Run run = Archive.read(archive.run(name));
+            new RunScreen(terminal(), run).printComparison(comparison.appliedTo(run));
         } else {
             show(Archive.read(archive.run(name)));
         }
         return ExitCode.MET;
+    }
+
+    private void showHistory(Path run) {
+        List<Metric> metrics = comparison.metrics();
+        String experiment = Archive.experimentOf(run);
+        List<ListedRun> runs = new ArrayList<>();
+        for (Path directory : Archive.open(run.resolve("../..").normalize()).runsOf(experiment)) {
+            ArchiveOption.readable(directory, RunTable::read, err())
+                    .ifPresent(table -> runs.add(new ListedRun(directory, "", "", table)));
+        }
+        List<History> histories = History.of(runs);
+        if (histories.isEmpty()) {
+            throw new UserError("--by run: found no two runs of " + experiment
+                    + " with the same engine and clock. Run the experiment again.");
+        }
+        terminal().title(runs.get(0).summary().question());
+        histories.forEach(history -> new HistoryScreen(terminal(), history).print(metrics));
     }
 
     private void show(Run run) {

@@ -1,27 +1,24 @@
 package dev.glomers.runner.cli.summary;
 
 import dev.glomers.bench.support.WordWrap;
-import dev.glomers.checkers.text.Plural;
-import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;
 import dev.glomers.runner.report.answer.Answer;
 import dev.glomers.runner.report.answer.AnswerTable;
-import dev.glomers.runner.report.answer.CaseAnswer;
 import dev.glomers.runner.support.DisplayWidth;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** An answer with its first metrics and rows. Columns that do not fit continue in a further table below. */
-record AnswerText(Terminal terminal, Answer answer, AnswerTable table, int metricCount, List<AnswerTable.Row> rows) {
+/** An answer with some or all of its rows. Columns that do not fit continue in a further table below. */
+record AnswerText(
+        Terminal terminal, String title, AnswerTable table, List<String> sentences, List<AnswerTable.Row> rows) {
     private static final int GAP = 2;
-    private static final int MIN_ROWS = 6;
+    private static final List<Integer> BAR_WIDTHS = List.of(12, 6, 3);
+
     private static final int MIN_HEADING_COLUMNS = 15;
 
     /** Lines of the same width, which stand beside others and end on the same line. */
@@ -62,55 +59,13 @@ record AnswerText(Terminal terminal, Answer answer, AnswerTable table, int metri
         }
     }
 
-    AnswerText(Terminal terminal, Answer answer, AnswerTable table) {
-        this(terminal, answer, table, table.headings().size(), table.rows());
-    }
-
-    /** Leaves out conditions and the last metrics to get close to so many lines. */
-    static AnswerText fitted(Terminal terminal, Answer answer, int room) {
-        AnswerText whole = new AnswerText(terminal, answer, answer.table(room)).narrowed();
-        int excess = whole.lines().size() - room;
-        int fewer = Math.max(1, whole.rows.size() - excess);
-        return excess <= 0 ? whole : new AnswerText(terminal, answer, answer.table(fewer)).narrowed();
-    }
-
-    private AnswerText narrowed() {
-        boolean dropsLast = answer instanceof CaseAnswer ofCase
-                && metricCount > 1
-                && parts(false).size() > 1
-                && !missesLimit(ofCase.metrics().get(metricCount - 1));
-        return dropsLast ? new AnswerText(terminal, answer, table, metricCount - 1, rows).narrowed() : this;
-    }
-
-    private boolean missesLimit(Metric metric) {
-        return answer.cells().stream()
-                .flatMap(cell -> cell.expectations().stream())
-                .anyMatch(limit -> !limit.met() && limit.metric().equals(metric.label()));
-    }
-
-    /** Leaves out rows if it must, passing ones first. The sentences still cover them. */
-    List<String> lines(int room) {
-        List<String> lines = lines();
-        for (int kept = Math.min(room, rows.size() - 2); lines.size() > room && kept >= MIN_ROWS; kept--) {
-            lines = new AnswerText(terminal, answer, table, metricCount, mostUrgent(kept)).lines();
-        }
-        return lines;
-    }
-
-    /** Only the first row of a block names its conditions, so the first row that remains takes them over. */
-    private List<AnswerTable.Row> mostUrgent(int count) {
-        List<Integer> indexes = SummaryTable.mostUrgent(rows, count, AnswerText::urgency);
-        List<AnswerTable.Row> kept = new ArrayList<>();
-        String block = "";
-        for (int index = 0; index < rows.size(); index++) {
-            AnswerTable.Row row = rows.get(index);
-            block = row.block().isEmpty() ? block : row.block();
-            if (indexes.contains(index)) {
-                kept.add(new AnswerTable.Row(block, row.name(), row.mark(), row.entries()));
-                block = "";
-            }
-        }
-        return kept;
+    /** Leaves out rows beyond the maximum, passing ones first, and says so. The sentences still cover them. */
+    static AnswerText of(Terminal terminal, Answer answer, int maxRows) {
+        AnswerTable table = answer.table();
+        List<AnswerTable.Row> rows = SummaryTable.mostUrgent(table.rows(), maxRows, AnswerText::urgency).stream()
+                .map(table.rows()::get)
+                .toList();
+        return new AnswerText(terminal, answer.name(), table, answer.sentences(), rows);
     }
 
     private static Style urgency(AnswerTable.Row row) {
@@ -122,34 +77,35 @@ record AnswerText(Terminal terminal, Answer answer, AnswerTable table, int metri
 
     List<String> lines() {
         return terminal.linesOf(screen -> {
-            String title = Stream.of(answer.name(), table.title())
-                    .filter(it -> !it.isEmpty())
-                    .collect(Collectors.joining(", "));
-            List<Block> withRatios = parts(true);
-            List<Block> parts = withRatios.size() <= 1 ? withRatios : parts(false);
-            int dropped = table.headings().size() - metricCount;
-            String note = table.note()
-                    + (parts.equals(withRatios) ? "" : " Only the report has room for ratios.")
-                    + (dropped == 0 ? "" : " The report has " + Plural.of(dropped, "more metric") + ".");
-            String caption = ((title.isEmpty() ? "" : title + ": ") + note).strip();
+            String caption = ((title.isEmpty() ? "" : title + ": ") + table.note()).strip();
             if (!caption.isEmpty()) {
                 screen.text(caption, Style.FAINT);
             }
-            parts.forEach(part -> part.lines().forEach(line -> screen.println(line.stripTrailing())));
+            parts().forEach(part -> part.lines().forEach(line -> screen.println(line.stripTrailing())));
             SummaryTable.printMore(screen, table.rows().size() - rows.size(), " rows");
-            answer.sentences().forEach(screen::text);
+            sentences.forEach(screen::text);
         });
     }
 
-    private List<Block> parts(boolean hasRatios) {
-        Block names = labels(AnswerTable.Row::block).beside(labels(AnswerTable.Row::text));
+    /** The first metric gets the longest bars that do not break the table into more parts. */
+    private List<Block> parts() {
+        List<Block> plain = parts(0);
+        return BAR_WIDTHS.stream()
+                .map(this::parts)
+                .filter(parts -> parts.size() == plain.size())
+                .findFirst()
+                .orElse(plain);
+    }
+
+    private List<Block> parts(int barWidth) {
+        Block names = labels();
         int room = terminal.columns() - names.width();
         int count = table.subheadings().size();
         List<Block> metrics = new ArrayList<>();
-        for (int heading = 0; heading < metricCount; heading++) {
+        for (int heading = 0; heading < table.headings().size(); heading++) {
             List<Block> columns = new ArrayList<>();
             for (int below = 0; below < count; below++) {
-                columns.add(column(heading * count + below, hasRatios)
+                columns.add(column(heading * count + below, heading == 0 ? barWidth : 0)
                         .below(table.subheadings().get(below)));
             }
             for (Block part : filled(columns, room)) {
@@ -159,23 +115,36 @@ record AnswerText(Terminal terminal, Answer answer, AnswerTable table, int metri
         return filled(metrics, room).stream().map(names::beside).toList();
     }
 
-    private Block labels(Function<AnswerTable.Row, String> label) {
+    private Block labels() {
         return Block.of(
                 rows.stream()
-                        .map(row ->
-                                DisplayWidth.clipped(Terminal.printable(label.apply(row)), terminal.columns() * 3 / 8))
+                        .map(row -> DisplayWidth.clipped(Terminal.printable(row.text()), terminal.columns() / 2))
                         .toList(),
                 false);
     }
 
-    private Block column(int index, boolean hasRatios) {
+    private Block column(int index, int barWidth) {
         List<AnswerTable.Entry> entries =
                 rows.stream().map(row -> row.entries().get(index)).toList();
         Block values = Block.of(entries.stream().map(AnswerTable.Entry::text).toList(), true);
-        return hasRatios
-                ? values.beside(
+        double largest = rows.stream()
+                .flatMap(row -> row.entries().stream().limit(table.subheadings().size()))
+                .mapToDouble(AnswerTable.Entry::mean)
+                .max()
+                .orElse(0);
+        Block bars = Block.of(
+                entries.stream()
+                        .map(entry -> entry.mean() > 0 ? bar(barWidth * entry.mean() / largest) : "")
+                        .toList(),
+                false);
+        return values.beside(
                         Block.of(entries.stream().map(AnswerTable.Entry::ratio).toList(), true))
-                : values;
+                .beside(bars);
+    }
+
+    private static String bar(double columns) {
+        int eighths = (int) Math.ceil(8 * columns);
+        return "█".repeat(eighths / 8) + (eighths % 8 == 0 ? "" : "▏▎▍▌▋▊▉".charAt(eighths % 8 - 1));
     }
 
     /** Puts as many blocks beside each other as there is room for. */

@@ -7,6 +7,7 @@ import dev.glomers.bench.check.evidence.VerdictBasis;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.session.divergence.ComparisonText;
 import dev.glomers.bench.support.Enumeration;
+import dev.glomers.bench.support.ShellWords;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellGroup;
@@ -17,6 +18,7 @@ import dev.glomers.runner.archive.EvidenceExpectation;
 import dev.glomers.runner.archive.FileToRead;
 import dev.glomers.runner.archive.Gist;
 import dev.glomers.runner.archive.Grade;
+import dev.glomers.runner.archive.PackedCells;
 import dev.glomers.runner.archive.ReplayRecord;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.cli.common.ExitCode;
@@ -26,8 +28,11 @@ import dev.glomers.runner.experiment.OwnNodes;
 import dev.glomers.runner.report.FailedTests;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.answer.Answer;
+import dev.glomers.runner.report.answer.CaseAnswer;
+import dev.glomers.runner.report.answer.Overview;
 import dev.glomers.runner.report.command.NextStep;
 import dev.glomers.runner.report.command.TestHints;
+import dev.glomers.runner.report.compare.MoreSeeds;
 import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.report.format.StatusMark;
 import dev.glomers.runner.support.DisplayWidth;
@@ -38,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -52,6 +58,8 @@ public record RunScreen(Terminal terminal, Run run) {
     /** A table of verdicts with so many rows is never cut: all challenges fit, and a second program for some. */
     private static final int MAX_UNCUT_ROWS = 24;
 
+    private static final int MAX_ANSWER_ROWS = 36;
+    private static final int MIN_ADVISED_REPEATS = 5;
     private static final int MAX_EXPLAINED = 3;
     private static final int MAX_NAMED = 12;
 
@@ -64,7 +72,12 @@ public record RunScreen(Terminal terminal, Run run) {
         List<String> answer = answer(room);
         int spare = room - answer.size();
 
-        if (spare > 1) {
+        // The details of failures must not push the comparison that the user has asked for off the screen.
+        boolean isAnswerLast = run.manifest().plan().stream().anyMatch(planned -> planned.report() != null);
+        if (isAnswerLast) {
+            printFailures(scenarios);
+        }
+        if (spare > 1 || isAnswerLast) {
             terminal.println();
         }
         question.forEach(terminal::println);
@@ -72,23 +85,20 @@ public record RunScreen(Terminal terminal, Run run) {
         if (spare > 0) {
             terminal.println();
         }
-        printFailures(scenarios);
+        if (!isAnswerLast) {
+            printFailures(scenarios);
+        }
         ending.forEach(terminal::println);
     }
 
     /** Prints every answer and the table of all tests, however many lines that takes. */
     public void printVerbose() {
         terminal.println();
-        for (Answer answer : Answer.of(Variation.of(run))) {
-            new AnswerText(terminal, answer, answer.table(SummaryTable.MAX_ROWS))
-                    .lines()
-                    .forEach(terminal::println);
-            terminal.println();
-        }
         TestTable table = new TestTable(terminal, run);
         table.print(SummaryTable.MAX_ROWS, true);
         table.printMargins();
         terminal.println();
+        printAnswers(Answer.of(Variation.of(run)));
         CellGroup.of(run.cells()).forEach(this::printRemarks);
         FailedTests.of(run.cells()).stream()
                 .filter(FailedTests::isExpected)
@@ -96,6 +106,52 @@ public record RunScreen(Terminal terminal, Run run) {
         printLoad();
         basis(run).ifPresent(terminal::text);
         terminal.text(verdict(), style(ExitCode.of(run)));
+    }
+
+    /** Prints only the comparison that the command line has asked for, and the verdict. */
+    public void printComparison(Variation chosen) {
+        terminal.title(run.manifest().question());
+        printAnswers(CaseAnswer.of(chosen).stream()
+                .filter(it -> chosen.requested().by().isEmpty()
+                        || !it.summary().choice().by().isEmpty())
+                .toList());
+        printVerdict();
+    }
+
+    private void printAnswers(List<? extends Answer> answers) {
+        for (Answer answer : answers) {
+            AnswerText.of(terminal, answer, Integer.MAX_VALUE).lines().forEach(terminal::println);
+            terminal.println();
+        }
+        advice(answers).forEach(terminal::println);
+    }
+
+    /** How to choose another comparison, and how to decide an open one. */
+    private List<String> advice(List<? extends Answer> answers) {
+        List<CaseAnswer> cases = answers.stream()
+                .filter(CaseAnswer.class::isInstance)
+                .map(CaseAnswer.class::cast)
+                .toList();
+        return terminal.linesOf(part -> {
+            cases.stream().limit(1).filter(first -> !first.summary().isChosen()).forEach(first -> {
+                part.text("To compare something else, add a line like this to the experiment:", Style.FAINT);
+                part.detail(first.key());
+            });
+            OptionalInt repeats = cases.stream()
+                    .filter(CaseAnswer::isOpen)
+                    .flatMap(open -> CellGroup.of(open.cells()).stream())
+                    .mapToInt(group -> group.cells().size())
+                    .max();
+            if (repeats.isPresent() && MoreSeeds.canExtend(run.manifest()) && !PackedCells.areIn(run.directory())) {
+                String command = "glomers run --resume " + ShellWords.quoted(run.directory()) + " --repeats "
+                        + Math.max(MIN_ADVISED_REPEATS, 2 * repeats.getAsInt());
+                part.pasteable("More repeats may settle it: ", TestHints.forThisShell(command));
+            }
+        });
+    }
+
+    private static boolean isChosen(Answer answer) {
+        return answer instanceof CaseAnswer ofCase && ofCase.summary().isChosen();
     }
 
     private List<String> answer(int room) {
@@ -106,24 +162,30 @@ public record RunScreen(Terminal terminal, Run run) {
                 .allMatch(cell -> OwnNodes.isVariant(cell.parameters()))) {
             return tests(room);
         }
-        Answer first = answers.get(0);
-        List<CellRecord> unnamed = new ArrayList<>(run.cells());
-        unnamed.removeAll(Set.copyOf(first.cells()));
-        // The first answer leaves half of the screen to the other cases, if it can.
-        List<String> lines = new ArrayList<>(AnswerText.fitted(terminal, first, unnamed.isEmpty() ? room : room / 2)
-                .lines(unnamed.isEmpty() ? room : room - 1));
-        for (Answer other : answers.subList(1, answers.size())) {
+        List<String> lines = new ArrayList<>();
+        List<Answer> shown = new ArrayList<>();
+        for (Answer answer : answers) {
+            // The table of the first answer may scroll off the screen, since its sentences follow it.
+            int limit = shown.isEmpty() ? Integer.MAX_VALUE : isChosen(answer) ? 2 * room : room - 1;
             if (addIfItFits(
                             lines,
-                            room - 1,
-                            part -> AnswerText.fitted(part, other, room).lines().forEach(part::println))
-                    || addIfItFits(lines, room - 1, part -> printSentences(part, other))) {
-                unnamed.removeAll(Set.copyOf(other.cells()));
+                            limit,
+                            part -> AnswerText.of(part, answer, MAX_ANSWER_ROWS)
+                                    .lines()
+                                    .forEach(part::println))
+                    || addIfItFits(
+                            lines,
+                            isChosen(answer) || answer instanceof Overview ? Integer.MAX_VALUE : limit,
+                            part -> printSentences(part, answer))) {
+                shown.add(answer);
             }
         }
+        List<CellRecord> unnamed = new ArrayList<>(run.cells());
+        shown.forEach(answer -> unnamed.removeAll(Set.copyOf(answer.cells())));
         if (!unnamed.isEmpty()) {
             lines.add(alsoInTheReport(unnamed));
         }
+        lines.addAll(advice(shown));
         return lines;
     }
 

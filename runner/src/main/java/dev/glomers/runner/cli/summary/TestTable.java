@@ -22,7 +22,7 @@ import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.report.FailedTests;
 import dev.glomers.runner.report.NodeTable;
 import dev.glomers.runner.report.Reports;
-import dev.glomers.runner.report.analysis.CaseMetrics;
+import dev.glomers.runner.report.effects.Sample;
 import dev.glomers.runner.report.effects.Variant;
 import dev.glomers.runner.report.format.Bound;
 import dev.glomers.runner.report.format.Numbers;
@@ -119,7 +119,7 @@ record TestTable(Terminal terminal, Run run) {
             List<CellRecord> measured = group.cells().stream()
                     .filter(cell -> !group.isRepeated() || Variant.isMeasured(cell))
                     .toList();
-            return CaseMetrics.mean(measured, metric)
+            return Sample.meanOf(measured, metric)
                     .map(mean -> Numbers.rounded(metric, mean, decimals, Numbers.limits(measured, metric)))
                     .map(mean -> (mean.toPlainString() + " " + metric.unit().suffix()).strip())
                     .orElse(NOTHING);

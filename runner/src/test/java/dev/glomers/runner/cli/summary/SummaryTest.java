@@ -112,7 +112,7 @@ final class SummaryTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aLongListOrSweepFitsOnTheLastScreenAndKeepsEachWarningOnce(boolean isSweep) {
+    void aLongListOrSweepHasItsAnswerOnTheLastScreenAndKeepsEachWarningOnce(boolean isSweep) {
         List<SampleCells> cells = IntStream.rangeClosed(1, 40)
                 .mapToObj(number -> (isSweep
                                 ? SampleCells.at(Map.of("batch", "" + number))
@@ -127,7 +127,11 @@ final class SummaryTest {
                 .fitted()
                 .linesOf(log -> new RunScreen(log, run).print(Map.of()));
 
-        assertTrue(lines.size() <= 22, lines::toString);
+        List<String> lastScreen = lines.subList(Math.max(0, lines.size() - 22), lines.size());
+        assertTrue(
+                lastScreen.stream()
+                        .anyMatch(line -> line.startsWith(isSweep ? "From batch 1 to 40" : "c1 has the fewest")),
+                lines::toString);
         assertTrue(lines.contains("  warning in 39 tests, such as: Node n1 was late."), lines::toString);
         assertTrue(lines.stream().anyMatch(line -> line.endsWith("40: warning: No kill hit a node.")), lines::toString);
     }
@@ -193,7 +197,7 @@ final class SummaryTest {
     }
 
     @Test
-    void aNarrowScreenKeepsAMissedLimitAndCountsTheMetricsThatItLeavesOut() {
+    void aNarrowScreenKeepsAllMetrics() {
         List<SampleCells> cells = Stream.of(1, 2)
                 .map(batch -> SampleCells.at(Map.of("batch", "" + batch))
                         .with(Metric.MSGS_PER_OP, batch)
@@ -205,7 +209,7 @@ final class SummaryTest {
         String text = String.join(" ", screen(cells, 30)).replaceAll(" +", " ");
 
         assertTrue(text.contains("▲ 888"), text);
-        assertTrue(text.contains("The report has 1 more metric."), text);
+        assertTrue(text.contains("batch 2 100"), text);
     }
 
     private String screenWhoseLastTestFails(int count, IntFunction<SampleCells> test) {

@@ -8,6 +8,7 @@ import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.ReportChoice;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.cli.Printed;
 import dev.glomers.runner.report.analysis.CaseSummary;
@@ -51,7 +52,11 @@ final class AnswersIT {
     void thePageOfTheBroadcastNodeNamesTheFastestStrategy() throws IOException {
         CaseAnswer answer = CaseAnswer.of(Variation.of(run("star-is-not-fastest/speed.yaml", 1)))
                 .get(0);
-        String fastest = answer.leading().ranked(Metric.STABLE_P50).get(0).name();
+        String fastest = answer.contests()
+                .get(answer.contests().size() - 1)
+                .ranked(Metric.STABLE_P50)
+                .get(0)
+                .name();
 
         String page = Files.readString(Path.of("../node/examples/broadcast.md"));
         assertTrue(
@@ -70,21 +75,24 @@ final class AnswersIT {
                         .orElseThrow()
                         .max()
                 > 2000);
-        Answer answer = Answer.of(Variation.of(run)).get(0);
-        assertEquals(List.of(), answer.sentences());
-        int downtime = summary.metrics().indexOf(Metric.DOWNTIME);
-        List<AnswerTable.Row> rows = answer.table(Integer.MAX_VALUE).rows();
+        ReportChoice choice = new ReportChoice(List.of("msgs-per-op", "downtime"), "latency");
+        AnswerTable table = Answer.of(Variation.of(run, choice)).get(0).table();
+        int downtime = table.subheadings().size();
+        List<AnswerTable.Row> rows = table.rows();
         assertTrue(
                 rows.stream()
-                        .allMatch(row -> row.entries().get(downtime).ratio().isEmpty()),
+                        .flatMap(row -> row.entries().stream().skip(downtime))
+                        .allMatch(entry ->
+                                entry.ratio().isEmpty() || entry.ratio().endsWith("?")),
                 rows::toString);
         assertFalse(rows.stream().allMatch(row -> row.entries().get(0).ratio().isEmpty()), rows::toString);
     }
 
     @Test
-    void theDelayOfTheHarnessGetsNeitherAChartNorASentence() {
-        CaseSummary summary = summary(run("summary-leads-with-harness-delay/counter.yaml", 7));
+    void theDelayOfTheHarnessIsExplained() {
+        Run run = run("summary-leads-with-harness-delay/counter.yaml", 7);
 
-        assertEquals(List.of(Metric.MSGS_PER_OP, Metric.THROUGHPUT), summary.metrics());
+        String note = Answer.of(Variation.of(run)).get(0).table().note();
+        assertTrue(note.contains("overtaking"), note);
     }
 }

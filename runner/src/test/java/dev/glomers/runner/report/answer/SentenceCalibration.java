@@ -9,6 +9,7 @@ import dev.glomers.runner.cli.Main;
 import dev.glomers.runner.experiment.ExperimentFiles;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.effects.ChangeRule;
+import dev.glomers.runner.report.effects.ComparisonFamily;
 import dev.glomers.runner.report.effects.MetricChange;
 import dev.glomers.runner.report.effects.Variant;
 import java.io.PrintWriter;
@@ -55,7 +56,9 @@ public final class SentenceCalibration {
         for (int seed = 1; seed <= RUN_SEEDS; seed++) {
             for (CaseAnswer answer : CaseAnswer.of(Variation.of(run(matrix, seed, 1)))) {
                 for (Contest contest : answer.contests()) {
-                    answer.metrics().forEach(metric -> judgements.addAll(judge(contest, metric, truth)));
+                    answer.summary()
+                            .metrics()
+                            .forEach(metric -> judgements.addAll(judge(contest, metric, answer.family(), truth)));
                 }
             }
         }
@@ -64,12 +67,12 @@ public final class SentenceCalibration {
     }
 
     /** Sentences rest on the clear differences from the best alternative. */
-    private List<Judgement> judge(Contest contest, Metric metric, List<CellGroup> truth) {
+    private List<Judgement> judge(Contest contest, Metric metric, ComparisonFamily family, List<CellGroup> truth) {
         List<Judgement> judgements = new ArrayList<>();
         List<Alternative> ranked = contest.ranked(metric);
         for (Alternative other : ranked) {
             Alternative best = ranked.get(0);
-            MetricChange claimed = other.changeFrom(best, metric).orElseThrow();
+            MetricChange claimed = other.changeFrom(best, metric, family);
             if (claimed.isClear()) {
                 MetricChange actual = ChangeRule.USUAL
                         .judge(metric, within(truth, best.cells()), within(truth, other.cells()))
@@ -78,7 +81,7 @@ public final class SentenceCalibration {
                 Judgement judgement = isConfirmed ? Judgement.CONFIRMED : Judgement.CONTRADICTED;
                 judgements.add(judgement);
                 out.println("  %s: %s loses to %s in %s at %s"
-                        .formatted(judgement, other.name(), best.name(), metric.label(), contest.setting()));
+                        .formatted(judgement, other.name(), best.name(), metric.label(), contest.label()));
             }
         }
         return judgements;

@@ -19,13 +19,11 @@ public record FaultCases(List<List<CellRecord>> cases) {
                 .filter(FaultCases::variesOnlyTheNemesis)
                 .toList();
         // Several nodes, and rival designs, have a table of their own.
-        boolean hasGrid = cases.size() > 1
-                && !variation.comparesNodes()
-                && !RivalCases.of(variation).areWholeRun();
+        boolean hasGrid = cases.size() > 1 && !variation.comparesNodes() && !CaseSummary.areRivals(variation.cells());
         return new FaultCases(hasGrid ? cases : List.of());
     }
 
-    static boolean variesOnlyTheNemesis(List<CellRecord> ofCase) {
+    private static boolean variesOnlyTheNemesis(List<CellRecord> ofCase) {
         return Axes.ofConditions(ofCase).equals(List.of(Axes.NEMESIS));
     }
 

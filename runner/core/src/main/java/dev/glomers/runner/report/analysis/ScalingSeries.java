@@ -10,6 +10,7 @@ import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.report.effects.Sample;
 import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.report.format.Numbers;
 import java.util.ArrayList;
@@ -100,7 +101,7 @@ public record ScalingSeries(String name, String parameter, List<CellGroup> steps
     }
 
     private static double mean(CellGroup step, Metric metric) {
-        return CaseMetrics.mean(step.cells(), metric).orElse(Double.NaN);
+        return Sample.meanOf(step.cells(), metric).orElse(Double.NaN);
     }
 
     private static double number(CellGroup step, String name) {

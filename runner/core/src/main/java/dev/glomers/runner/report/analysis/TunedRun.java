@@ -8,6 +8,7 @@ import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunSummary;
 import dev.glomers.runner.report.command.RerunCommands;
+import dev.glomers.runner.report.effects.Sample;
 import dev.glomers.runner.report.format.Bound;
 import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.report.format.StatusMark;
@@ -26,7 +27,7 @@ public record TunedRun(Run run, Metric cost, List<CellGroup> settings) {
                     List<CellGroup> settings = new ArrayList<>(CellGroup.of(run.cells()));
                     settings.removeIf(group -> group.figures(cost).isEmpty());
                     settings.sort(comparing(
-                            group -> CaseMetrics.mean(group.cells(), cost).orElseThrow()));
+                            group -> Sample.meanOf(group.cells(), cost).orElseThrow()));
                     return new TunedRun(run, cost, settings);
                 });
     }
@@ -44,8 +45,7 @@ public record TunedRun(Run run, Metric cost, List<CellGroup> settings) {
     }
 
     public String figure(CellGroup setting, Metric metric) {
-        return Numbers.withUnit(
-                metric, CaseMetrics.mean(setting.cells(), metric).orElse(null));
+        return Numbers.withUnit(metric, Sample.meanOf(setting.cells(), metric).orElse(null));
     }
 
     /**
@@ -67,7 +67,7 @@ public record TunedRun(Run run, Metric cost, List<CellGroup> settings) {
 
     /** How far the setting is from the limit, as a share of the limit. */
     private static double distance(CellGroup setting, Bound limit) {
-        double mean = CaseMetrics.mean(setting.cells(), limit.metric()).orElse(Double.POSITIVE_INFINITY);
+        double mean = Sample.meanOf(setting.cells(), limit.metric()).orElse(Double.POSITIVE_INFINITY);
         return Math.abs(limit.value() - mean) / limit.value();
     }
 

@@ -8,6 +8,7 @@ import dev.glomers.checkers.drawing.MarkStyle;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.ReportChoice;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.report.format.Axes;
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
  * @param named whether the cells are cases with names, which are listed instead of shown as a grid
  * @param labels the label of each cell, by id. It has the cell's name, if there is one, and the parameters that
  *     distinguish the cell: {@code star, latency 100, node-count 25, partition}
+ * @param requested what the command line asks to compare, in place of what the experiment does
  */
 public record Variation(
         Run run,
@@ -38,13 +40,18 @@ public record Variation(
         List<Parameter> fixed,
         Optional<Parameter> leading,
         boolean named,
-        Map<String, String> labels) {
+        Map<String, String> labels,
+        ReportChoice requested) {
     /** The parameter that names the node, if the experiment compares nodes of several people. */
     static final String NODE = "node";
 
     private static final List<String> USUALLY_COMPARED = List.of(NODE, "strategy", "program", "bin");
 
     public static Variation of(Run run) {
+        return of(run, ReportChoice.NONE);
+    }
+
+    public static Variation of(Run run, ReportChoice requested) {
         List<CellRecord> cells = run.cells();
         TreeSet<String> names = new TreeSet<>();
         cells.forEach(cell -> names.addAll(cell.parameters().keySet()));
@@ -62,7 +69,15 @@ public record Variation(
         });
         boolean named = cells.stream().anyMatch(cell -> !cell.name().isEmpty());
         Map<String, String> labels = labels(cells, telling, CellRecord::id);
-        return new Variation(run, CellGroup.of(cells), varying, fixed, leading, named, labels);
+        return new Variation(run, CellGroup.of(cells), varying, fixed, leading, named, labels, requested);
+    }
+
+    /** What is to be compared in the case of this test. */
+    ReportChoice choiceOf(CellRecord cell) {
+        ReportChoice stored = run.manifest().reportOf(cell.name());
+        return new ReportChoice(
+                (requested.metrics().isEmpty() ? stored : requested).metrics(),
+                (requested.by().isEmpty() ? stored : requested).by());
     }
 
     /** Whether the parameter depends only on the node, such as its command. */

@@ -4,15 +4,15 @@ import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Metric;
-import dev.glomers.runner.report.analysis.CaseMetrics;
-import dev.glomers.runner.report.effects.ChangeRule;
+import dev.glomers.runner.report.effects.ComparisonFamily;
 import dev.glomers.runner.report.effects.MetricChange;
+import dev.glomers.runner.report.effects.Sample;
 import dev.glomers.runner.report.effects.Variant;
+import dev.glomers.runner.report.format.StatusMark;
 import java.util.List;
-import java.util.Optional;
 
-/** One of the things that are compared, with its tests of one configuration. It has none where it was excluded. */
-public record Alternative(String name, List<CellRecord> cells) {
+/** One value of the compared axis, with its tests of one configuration. It has none where it was excluded. */
+public record Alternative(int index, String name, List<CellRecord> cells) {
 
     /** An unknown verdict or a failure of the engine shows no fault of the design. */
     static boolean hasFailed(CellRecord cell) {
@@ -41,25 +41,52 @@ public record Alternative(String name, List<CellRecord> cells) {
                 .anyMatch(cell -> hasFailed(cell) || !missedLimits(cell).isEmpty());
     }
 
-    /** The tests whose metrics count. There are none if one has failed, because the others are then the lucky ones. */
-    List<CellRecord> measured() {
-        return failures() > 0
+    /**
+     * The values that count for a configuration. There are none if a test has failed, because the others are then the lucky ones.
+     * Lost and duplicated values are the exception, since they measure the failure itself.
+     */
+    public static Sample sample(List<CellRecord> repeats, Metric metric) {
+        return Sample.of(counted(repeats, metric), metric);
+    }
+
+    public Sample sample(Metric metric) {
+        return sample(cells, metric);
+    }
+
+    private static List<CellRecord> counted(List<CellRecord> repeats, Metric metric) {
+        if (metric == Metric.LOST_COUNT || metric == Metric.DUPLICATED_COUNT) {
+            return repeats;
+        }
+        return repeats.stream().anyMatch(Alternative::hasFailed)
                 ? List.of()
-                : cells.stream().filter(Variant::isMeasured).toList();
+                : repeats.stream().filter(Variant::isMeasured).toList();
     }
 
-    Optional<Double> mean(Metric metric) {
-        return CaseMetrics.mean(measured(), metric);
+    boolean has(Metric metric) {
+        return counted(cells, metric).stream().anyMatch(cell -> cell.metric(metric) != null);
     }
 
-    /** Empty if either alternative has no measurement. */
-    public Optional<MetricChange> changeFrom(Alternative reference, Metric metric) {
-        return ChangeRule.USUAL.judge(metric, reference.measured(), measured());
+    double mean(Metric metric) {
+        return sample(metric).mean();
     }
 
-    boolean isClearlyBehind(Alternative other, Metric metric) {
-        return changeFrom(other, metric)
-                .filter(change -> change.outcome() == MetricChange.Outcome.WORSE)
-                .isPresent();
+    /** Both alternatives must have the metric. */
+    public MetricChange changeFrom(Alternative reference, Metric metric, ComparisonFamily family) {
+        return family.judge(new ComparisonFamily.Member(metric, reference.sample(metric), sample(metric)));
+    }
+
+    /** The sign beside the mean of this metric, or in its place. */
+    StatusMark mark(Metric metric) {
+        if (failures() > 0) {
+            return StatusMark.ofAll(
+                    cells.stream().filter(Alternative::hasFailed).toList());
+        }
+        if (cells.stream().noneMatch(Variant::isMeasured)) {
+            return cells.isEmpty() ? StatusMark.ABSENT : StatusMark.ofAll(cells);
+        }
+        boolean isOver = cells.stream()
+                .flatMap(cell -> missedLimits(cell).stream())
+                .anyMatch(missed -> missed.metric().equals(metric.label()));
+        return isOver ? StatusMark.OVER : StatusMark.GOOD;
     }
 }

@@ -7,12 +7,11 @@ import java.util.stream.IntStream;
 /**
  * The table of an {@link Answer}. Its texts have no control characters.
  *
- * @param title the conditions that all rows share, unless they are those of the whole case
  * @param headings usually metrics with their units, the most important one first
  * @param subheadings the columns below each heading, such as faults; one empty text if each heading is one column
  * @param note how to read the table; may be empty
  */
-public record AnswerTable(String title, List<String> headings, List<String> subheadings, List<Row> rows, String note) {
+public record AnswerTable(List<String> headings, List<String> subheadings, List<Row> rows, String note) {
 
     /** So many numbers fit side by side on a phone. */
     private static final int MAX_COLUMNS = 6;
@@ -24,10 +23,9 @@ public record AnswerTable(String title, List<String> headings, List<String> subh
     }
 
     /**
-     * @param block the conditions of this row and the following ones; empty if they are those of the row above
      * @param entries one for each subheading of the first heading, then of the second, and so on
      */
-    public record Row(String block, String name, StatusMark mark, List<Entry> entries) {
+    public record Row(String name, StatusMark mark, List<Entry> entries) {
 
         /** The name, after its sign if something went wrong. */
         public String text() {
@@ -37,15 +35,20 @@ public record AnswerTable(String title, List<String> headings, List<String> subh
 
     /**
      * @param value a mean, or how many tests failed; empty if the mark says it all
-     * @param ratio to the first design or value; empty unless the difference is clear
+     * @param ratio to the first design or value; with a question mark if it may be chance, and empty if it is too small to matter
      * @param isBest whether the design is clearly better than all others that are within the limits
+     * @param mean the value as a number, for a bar; 0 if there is none
      */
-    public record Entry(String value, StatusMark mark, String ratio, boolean isBest) {
+    public record Entry(String value, StatusMark mark, String ratio, boolean isBest, double mean) {
 
         static final Entry UNTESTED = of("", StatusMark.ABSENT);
 
         static Entry of(String value, StatusMark mark) {
-            return new Entry(value, mark, "", false);
+            return new Entry(value, mark, "", false, 0);
+        }
+
+        boolean mayBeChance() {
+            return ratio.endsWith("?");
         }
 
         /** {@code 17.2}, {@code ▲ 1,630}, {@code ✗ 2/3}, {@code ✓}. */
@@ -77,9 +80,8 @@ public record AnswerTable(String title, List<String> headings, List<String> subh
     private AnswerTable part(int from, int to) {
         int width = subheadings.size();
         List<Row> shorter = rows.stream()
-                .map(row -> new Row(
-                        row.block(), row.name(), row.mark(), row.entries().subList(from * width, to * width)))
+                .map(row -> new Row(row.name(), row.mark(), row.entries().subList(from * width, to * width)))
                 .toList();
-        return new AnswerTable(title, headings.subList(from, to), subheadings, shorter, note);
+        return new AnswerTable(headings.subList(from, to), subheadings, shorter, note);
     }
 }

@@ -1,76 +1,95 @@
 package dev.glomers.runner.report.answer;
 
 import static java.util.Comparator.comparingDouble;
+import static java.util.Comparator.comparingInt;
+import static java.util.stream.Collectors.joining;
 
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
-import dev.glomers.runner.report.analysis.CaseMetrics;
-import dev.glomers.runner.report.format.Axes;
+import dev.glomers.runner.report.analysis.CaseSummary;
+import dev.glomers.runner.report.analysis.Dimension;
+import dev.glomers.runner.report.effects.ComparisonFamily;
+import dev.glomers.runner.report.effects.Sample;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
- * The designs, or the values of one parameter, under the same conditions.
+ * The values of one axis under the same conditions.
  *
- * @param setting the value of each other parameter that varies in the case
+ * @param setting the index of the value of each other axis
+ * @param alternatives one for each value, including those that were not tested here
  */
-public record Contest(Map<String, String> setting, List<Alternative> alternatives) {
+public record Contest(Map<Dimension, Integer> setting, List<Alternative> alternatives) {
+    /** A contest for each tested combination of the other axes, in the order of their values. */
+    public static List<Contest> along(Dimension axis, CaseSummary summary) {
+        List<Dimension> others = summary.axesBeside(axis);
+        Comparator<Contest> order = comparingInt(contest -> 0);
+        for (Dimension other : others) {
+            order = order.thenComparingInt(contest -> contest.indexOn(other));
+        }
+        return CellGroup.by(
+                        summary.cells(),
+                        cell -> others.stream()
+                                .map(other -> other.indexOf(cell))
+                                .toList())
+                .values()
+                .stream()
+                .map(cells -> of(cells, axis, others))
+                .sorted(order)
+                .toList();
+    }
 
-    /** @param names the labels of the values of the compared axes, including those that these tests lack */
-    static Contest of(Map<String, String> setting, List<CellRecord> cells, List<String> compared, List<String> names) {
-        Map<String, List<CellRecord>> byName = CellGroup.by(cells, cell -> Axes.label(cell, compared));
+    private static Contest of(List<CellRecord> cells, Dimension axis, List<Dimension> others) {
+        Map<Dimension, Integer> setting = new LinkedHashMap<>();
+        others.forEach(other -> setting.put(other, other.indexOf(cells.get(0))));
+        Map<Integer, List<CellRecord>> byValue = CellGroup.by(cells, axis::indexOf);
         return new Contest(
                 setting,
-                names.stream()
-                        .map(name -> new Alternative(name, byName.getOrDefault(name, List.of())))
+                IntStream.range(0, axis.size())
+                        .mapToObj(index -> new Alternative(
+                                index, axis.labels().get(index), byValue.getOrDefault(index, List.of())))
                         .toList());
     }
 
-    Contest among(List<String> names) {
-        return new Contest(
-                setting,
-                alternatives.stream().filter(it -> names.contains(it.name())).toList());
+    int indexOn(Dimension axis) {
+        return setting.getOrDefault(axis, 0);
     }
 
-    /** Whether any alternative has passed here. */
-    boolean isPassed() {
-        return alternatives.stream()
-                .anyMatch(it -> !it.fallsShort() && !it.measured().isEmpty());
+    /** {@code star, 5 nodes}; empty if there is no other axis. */
+    public String label() {
+        return setting.keySet().stream()
+                .map(axis -> axis.labels().get(indexOn(axis)))
+                .collect(joining(", "));
     }
 
-    /** Whether the metric says something here. Outages, for example, are all 0 without faults. */
-    boolean shows(Metric metric) {
-        return alternatives.stream()
-                .flatMap(it -> it.measured().stream())
-                .anyMatch(cell -> CaseMetrics.isTelling(metric, cell));
+    /** The alternatives that have a mean. The first is the reference of ratios. */
+    public List<Alternative> measured(Metric metric) {
+        return alternatives.stream().filter(it -> it.has(metric)).toList();
     }
 
-    List<Alternative> measured(Metric metric) {
-        return alternatives.stream().filter(it -> it.mean(metric).isPresent()).toList();
-    }
-
-    /** The best mean first, be it by chance or not. Empty if there is nothing to compare. */
+    /** The best mean first, be it by chance or not. */
     public List<Alternative> ranked(Metric metric) {
         int direction = metric.lessIsBetter() ? 1 : -1;
-        List<Alternative> ranked = measured(metric).stream()
-                .sorted(comparingDouble(it -> direction * it.mean(metric).orElseThrow()))
-                .toList();
-        return ranked.size() > 1 && shows(metric) ? ranked : List.of();
-    }
-
-    /** The alternative with the best mean, and those that are not clearly behind it. */
-    List<Alternative> front(Metric metric) {
-        List<Alternative> ranked = ranked(metric);
-        return ranked.stream()
-                .filter(it -> !it.isClearlyBehind(ranked.get(0), metric))
+        return measured(metric).stream()
+                .sorted(comparingDouble(it -> direction * it.mean(metric)))
                 .toList();
     }
 
-    /** The name of the alternative that is clearly better than each other one. */
-    Optional<String> leader(Metric metric) {
-        List<Alternative> front = front(metric);
-        return front.size() == 1 ? Optional.of(front.get(0).name()) : Optional.empty();
+    /** The comparisons of each of the first alternatives with all that follow it. */
+    public List<ComparisonFamily.Member> pairs(Metric metric, int references) {
+        List<Sample> samples =
+                measured(metric).stream().map(it -> it.sample(metric)).toList();
+        List<ComparisonFamily.Member> pairs = new ArrayList<>();
+        for (int first = 0; first < Math.min(references, samples.size()); first++) {
+            for (Sample later : samples.subList(first + 1, samples.size())) {
+                pairs.add(new ComparisonFamily.Member(metric, samples.get(first), later));
+            }
+        }
+        return pairs;
     }
 }

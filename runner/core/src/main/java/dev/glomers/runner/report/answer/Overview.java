@@ -19,11 +19,6 @@ import java.util.stream.Stream;
 public record Overview(String name, List<CellRecord> cells, List<String> sentences, AnswerTable table)
         implements Answer {
 
-    @Override
-    public AnswerTable table(int maxRows) {
-        return table;
-    }
-
     /** Which faults break which of the cases that vary only the nemesis. */
     public static Optional<Overview> ofFaults(Variation variation) {
         if (FaultCases.of(variation).cases().isEmpty()) {
@@ -31,13 +26,18 @@ public record Overview(String name, List<CellRecord> cells, List<String> sentenc
         }
         VerdictGrid grid = VerdictGrid.of(variation).orElseThrow();
         List<AnswerTable.Row> rows = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
         for (VerdictGrid.Row row : grid.rows()) {
+            String arguments = SettingWords.arguments(row.cells().get(0));
+            if (!arguments.isEmpty()) {
+                notes.add(SafeText.visible(row.value()) + " has " + arguments + ".");
+            }
             Stream<AnswerTable.Entry> entries = row.slots().stream()
                     .map(slot -> slot.chips().isEmpty()
                             ? AnswerTable.Entry.UNTESTED
                             : AnswerTable.Entry.of("", slot.mark()));
             rows.add(new AnswerTable.Row(
-                    "", SafeText.visible(row.value()), StatusMark.ofAll(row.cells()), entries.toList()));
+                    SafeText.visible(row.value()), StatusMark.ofAll(row.cells()), entries.toList()));
         }
         List<String> faults = grid.columns().stream()
                 .map(column -> SettingWords.label(Axes.NEMESIS, column.get(0)))
@@ -45,8 +45,8 @@ public record Overview(String name, List<CellRecord> cells, List<String> sentenc
         return Optional.of(new Overview(
                 "faults",
                 grid.cells(),
-                Shortfalls.sentences(grid.cells()),
-                new AnswerTable("", faults, List.of(""), rows, "")));
+                Shortfalls.sentences(grid.cells(), true),
+                new AnswerTable(faults, List.of(""), rows, String.join(" ", notes))));
     }
 
     /** How far each case goes, if several cases vary one number each, and are not compared as designs. */
@@ -63,11 +63,15 @@ public record Overview(String name, List<CellRecord> cells, List<String> sentenc
                     .toList();
             Stream<AnswerTable.Entry> entries = Stream.of(series.parameter(), series.worksUpTo(), series.limitAt())
                     .map(text -> AnswerTable.Entry.of(SafeText.visible(text), StatusMark.GOOD));
-            rows.add(new AnswerTable.Row("", SafeText.visible(series.name()), StatusMark.ofAll(own), entries.toList()));
+            rows.add(new AnswerTable.Row(SafeText.visible(series.name()), StatusMark.ofAll(own), entries.toList()));
             cells.addAll(own);
         }
         List<String> headings = List.of("parameter", "works up to", "limit reached at");
-        return Optional.of(
-                new Overview("scaling limits", cells, List.of(), new AnswerTable("", headings, List.of(""), rows, "")));
+        return Optional.of(new Overview(
+                "scaling limits",
+                cells,
+                List.of(all.stream().filter(it -> it.limit().isPresent()).count() + " of " + all.size()
+                        + " cases reach a limit."),
+                new AnswerTable(headings, List.of(""), rows, "")));
     }
 }

@@ -23,7 +23,7 @@ final class Shortfalls {
     private Shortfalls() {}
 
     /** {@code naive fails in 4 of 6 tests with kills or partitions.} Designs that fare alike share a sentence. */
-    static List<String> sentences(List<CellRecord> cells) {
+    static List<String> sentences(List<CellRecord> cells, boolean namesLimits) {
         List<String> designAxes = Axes.ofDesigns(cells);
         Map<String, List<CellRecord>> designs =
                 CellGroup.by(Axes.sorted(cells, designAxes), cell -> Axes.label(cell, designAxes));
@@ -31,6 +31,7 @@ final class Shortfalls {
         designs.forEach((name, tests) -> of(tests)
                 .forEach(it ->
                         names.computeIfAbsent(it, any -> new ArrayList<>()).add(name)));
+        names.keySet().removeIf(it -> !namesLimits && !it.limit().isEmpty());
         List<String> sentences = new ArrayList<>();
         names.entrySet().stream()
                 .sorted(comparing(it -> it.getKey().isExpected()))

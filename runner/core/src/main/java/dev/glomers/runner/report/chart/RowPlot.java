@@ -6,25 +6,16 @@ import dev.glomers.checkers.drawing.PanelDrawing;
 import dev.glomers.checkers.drawing.TextWidth;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
-import dev.glomers.runner.report.format.Axes;
+import dev.glomers.runner.report.analysis.Dimension;
 import java.util.List;
 import java.util.Set;
 
-/** Draws a row for each setting, with its tests and their mean. */
-record RowPlot(List<CellRecord> cells, DotLayout layout, ValueAxis axis, Dots dots) implements Panel {
-    private static final int ROW = 20;
+/** Draws a row for each value of an axis that is not numeric, with the tests and the mean of each line. */
+record RowPlot(String title, List<CellRecord> cells, Dimension rows, ValueAxis axis, Dots dots) implements Panel {
+    private static final int LANE = 10;
     private static final int TEXT_LINE = 16;
     private static final int MAX_TICKS = 4;
-    /** Wider labels stand above their rows. */
-    private static final int MAX_LABEL_WIDTH = 180;
-
-    /** The share of the width that the scale has if tests without a value stand to its right. */
-    private static final double SHORTENED = 0.8;
-
-    @Override
-    public String title() {
-        return axis.title();
-    }
+    private static final int MAX_LABEL_WIDTH = 150;
 
     @Override
     public Set<Integer> series() {
@@ -33,80 +24,43 @@ record RowPlot(List<CellRecord> cells, DotLayout layout, ValueAxis axis, Dots do
 
     @Override
     public int left() {
-        return 12 + (areLabelsAbove() ? 0 : (int) labelWidth());
+        return 12 + (int) Math.min(MAX_LABEL_WIDTH, TextWidth.PROSE.widest(rows.labels().stream()));
     }
 
     @Override
     public int height() {
-        return rowHeight() * rows().size() + TEXT_LINE + 6;
-    }
-
-    private List<CellGroup> rows() {
-        return Axes.split(cells, layout.axes().contains("nemesis") ? List.of("nemesis") : List.of()).stream()
-                .flatMap(underSameFaults -> CellGroup.of(underSameFaults).stream())
-                .toList();
-    }
-
-    private double labelWidth() {
-        return TextWidth.PROSE.widest(rows().stream().map(this::label));
-    }
-
-    private boolean areLabelsAbove() {
-        return labelWidth() > MAX_LABEL_WIDTH;
+        return rowHeight() * rows.size() + TEXT_LINE + 6;
     }
 
     private int rowHeight() {
-        return ROW + (areLabelsAbove() ? TEXT_LINE : 0);
+        return LANE * (1 + dots.view().lines().map(Dimension::size).orElse(1));
     }
 
     @Override
     public void draw(PanelDrawing drawing, List<MarkStyle> styles) {
-        List<CellGroup> rows = rows();
-        boolean areLabelsAbove = areLabelsAbove();
-        int step = rowHeight();
-        int bottom = step * rows.size();
-        boolean lacksValues =
-                cells.stream().anyMatch(cell -> axis.coordinate(cell).isEmpty());
-        double width = lacksValues ? SHORTENED : 1;
+        int bottom = rowHeight() * rows.size();
         for (ValueAxis.Tick tick : axis.ticks(MAX_TICKS)) {
-            drawing.line("line", width * tick.coordinate(), width * tick.coordinate(), 0, bottom);
-            drawing.centredText("quiet", width * tick.coordinate(), bottom + TEXT_LINE, tick.text());
+            drawing.line("line", tick.coordinate(), tick.coordinate(), 0, bottom);
+            drawing.centredText("quiet", tick.coordinate(), bottom + TEXT_LINE, tick.text());
         }
-        if (lacksValues) {
-            drawing.centredText("quiet", 1, bottom + TEXT_LINE, DotChart.NO_VALUE);
+        for (int row = 0; row < rows.size(); row++) {
+            drawing.label(
+                    "name",
+                    (row + 0.5) * rowHeight(),
+                    TextWidth.PROSE.cutInside(rows.labels().get(row), MAX_LABEL_WIDTH));
+            drawing.line("line row", 0, 1, (row + 1) * rowHeight(), (row + 1) * rowHeight());
         }
-        for (int i = 0; i < rows.size(); i++) {
-            double y = (i + 1) * step - ROW / 2.0;
-            String label = TextWidth.PROSE.cutInside(label(rows.get(i)), PHONE - RIGHT);
-            if (areLabelsAbove) {
-                drawing.textFromLeft("name", y - 12, label);
-            } else {
-                drawing.label("name", y, label);
-            }
-            drawRow(drawing, rows.get(i), y, width);
-        }
+        CellGroup.of(cells).forEach(configuration -> draw(drawing, configuration));
     }
 
-    private void drawRow(PanelDrawing drawing, CellGroup row, double y, double width) {
-        double reach = 0.4 * ROW;
-        drawing.line("line row", 0, width, y, y);
-        dots.begin(drawing, row.first());
-        axis.coordinatesOfLimits(row).forEach(x -> drawing.line("limit", width * x, width * x, y - reach, y + reach));
-        if (row.isRepeated()) {
-            axis.coordinateOfMean(row).ifPresent(x -> drawing.line("mean", width * x, width * x, y - reach, y + reach));
-        }
-        for (int i = 0; i < row.cells().size(); i++) {
-            CellRecord cell = row.cells().get(i);
-            double x =
-                    axis.coordinate(cell).map(coordinate -> width * coordinate).orElse(1.0);
-            dots.draw(drawing, cell, x, y + Dots.offset(i, row.cells().size()) * reach);
-        }
+    private void draw(PanelDrawing drawing, CellGroup repeats) {
+        double y = rows.indexOf(repeats.first()) * rowHeight()
+                + LANE * (1 + dots.view().line(repeats.first()));
+        dots.begin(drawing, repeats.first());
+        axis.coordinatesOfLimits(repeats.cells()).forEach(x -> drawing.line("limit", x, x, y - LANE, y + LANE));
+        axis.coordinateOfMean(repeats.cells())
+                .ifPresent(x -> drawing.line("mean", x, x, y - LANE / 2.0, y + LANE / 2.0));
+        repeats.cells().forEach(cell -> dots.draw(drawing, cell, axis.coordinate(cell), y));
         drawing.end();
-    }
-
-    private String label(CellGroup row) {
-        return layout.axes().isEmpty()
-                ? Axes.labelWithCase(row.first(), List.of())
-                : Axes.label(row.first(), layout.axes());
     }
 }

@@ -16,9 +16,9 @@ import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Metric;
-import dev.glomers.runner.report.analysis.CaseMetrics;
 import dev.glomers.runner.report.analysis.TunedRun;
 import dev.glomers.runner.report.chart.Figure.Picture;
+import dev.glomers.runner.report.effects.Sample;
 import dev.glomers.runner.report.format.Bound;
 import dev.glomers.runner.report.format.Numbers;
 import java.util.ArrayList;
@@ -27,24 +27,22 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * One metric against another, with a point for each design of one setting, or for each setting that {@code tune} found.
+ * One metric against another, with a point for each setting that {@code tune} found.
  * It also shows the limits and the published results of their cells.
  */
 public final class TradeoffPicture {
     private static final List<Metric> LATENCIES = List.of(
             Metric.STABLE_P50, Metric.STABLE_P95, Metric.STABLE_MAX, Metric.OP_P50, Metric.OP_P95, Metric.OP_MAX);
-    public static final String HEADING = "The trade-off";
+    private static final String HEADING = "The trade-off";
     private static final int HEIGHT = 230;
     private static final int MAX_NAMED = 12;
 
-    /** @param values the numbers that the table beside the picture has; empty for a metric that was not measured */
-    public record Rival(String name, CellGroup tests, Function<Metric, Optional<Double>> values) {
+    private record Rival(String name, CellGroup tests) {
         private double value(Metric metric) {
-            return values.apply(metric).orElseThrow();
+            return Sample.meanOf(tests.cells(), metric).orElseThrow();
         }
 
         private boolean isValid() {
@@ -68,41 +66,30 @@ public final class TradeoffPicture {
         this.x = x;
         this.y = y;
         this.rivals = all.stream()
-                .filter(rival -> rival.values().apply(x).isPresent()
-                        && rival.values().apply(y).isPresent())
+                .filter(rival -> !rival.tests().figures(x).isEmpty()
+                        && !rival.tests().figures(y).isEmpty())
                 .toList();
         addBounds();
     }
 
     /** What {@code tune} minimized, against the metrics with limits and the latencies. */
     public static Optional<Figure> of(ChartData chartData, TunedRun tuned) {
-        List<Rival> settings = tuned.settings().stream()
-                .map(setting ->
-                        new Rival(tuned.name(setting), setting, metric -> CaseMetrics.mean(setting.cells(), metric)))
+        List<Rival> rivals = tuned.settings().stream()
+                .map(setting -> new Rival(tuned.name(setting), setting))
                 .toList();
         List<Metric> metrics = Stream.concat(tuned.metrics().stream(), LATENCIES.stream())
                 .distinct()
                 .toList();
-        return of(chartData, "tradeoff", HEADING, settings, metrics, Colouring.NONE);
-    }
 
-    /** A picture of the first metric against each of the others; empty if no rival has two of them. */
-    public static Optional<Figure> of(
-            ChartData chartData,
-            String id,
-            String heading,
-            List<Rival> rivals,
-            List<Metric> metrics,
-            Colouring colouring) {
         Map<String, Picture> choices = new LinkedHashMap<>();
         for (Metric across : metrics.subList(1, metrics.size())) {
             TradeoffPicture tradeoff = new TradeoffPicture(chartData, rivals, across, metrics.get(0));
             if (!tradeoff.rivals.isEmpty()) {
-                String file = choices.isEmpty() ? "report-" + id + ".svg" : "";
-                choices.put(across.words(), tradeoff.picture(file, heading, colouring));
+                String file = choices.isEmpty() ? "report-tradeoff.svg" : "";
+                choices.put(across.words(), tradeoff.picture(file));
             }
         }
-        return choices.isEmpty() ? Optional.empty() : Optional.of(new Figure(id, heading, "against", choices));
+        return choices.isEmpty() ? Optional.empty() : Optional.of(new Figure("tradeoff", HEADING, "against", choices));
     }
 
     private boolean isFar(Bound bound) {
@@ -121,12 +108,11 @@ public final class TradeoffPicture {
                 chartData.link(rival.tests().first()));
     }
 
-    private Picture picture(String file, String heading, Colouring colouring) {
+    private Picture picture(String file) {
         List<Point> frontier = frontier();
         List<Layer> layers = new ArrayList<>(List.of(new Layer(Layer.Kind.FRONTIER, -1, "", frontier)));
-        rivals.forEach(
-                rival -> layers.add(Layer.marks(colouring.series(rival.tests().first()), "", List.of(point(rival)))));
-        List<Chart.Entry> legend = new ArrayList<>(colouring.legend());
+        rivals.forEach(rival -> layers.add(Layer.marks(0, "", List.of(point(rival)))));
+        List<Chart.Entry> legend = new ArrayList<>(List.of(new Chart.Entry(MarkStyle.ofAlternative(0), "candidates")));
         if (!stars.isEmpty()) {
             layers.add(Layer.marks(legend.size(), "", stars));
             legend.add(new Chart.Entry(MarkStyle.PUBLISHED, "published by others"));
@@ -140,7 +126,7 @@ public final class TradeoffPicture {
         Axis upwards = new Axis(Numbers.nameWithUnit(y), Scale.over(measurements(false), false));
         PointPanel panel = new PointPanel("", HEIGHT, across, upwards, layers, lines, names);
         Chart chart = Chart.of(y.words() + " against " + x.words(), legend, List.of(panel));
-        return new Picture(file, heading, chart, caption(frontier.size() > 1));
+        return new Picture(file, HEADING, chart, caption(frontier.size() > 1));
     }
 
     /** The Pareto frontier: the points of the valid rivals that no other valid rival dominates. */

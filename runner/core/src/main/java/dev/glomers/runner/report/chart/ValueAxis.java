@@ -5,11 +5,11 @@ import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
-import dev.glomers.runner.report.analysis.CaseMetrics;
-import dev.glomers.runner.report.effects.Variant;
+import dev.glomers.runner.report.answer.Alternative;
 import dev.glomers.runner.report.format.Numbers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -28,18 +28,13 @@ record ValueAxis(Metric metric, Scale scale, List<Double> limits) {
         List<Double> values = new ArrayList<>(new CellGroup(cells).figures(metric));
         double max = values.stream().reduce(0.0, Math::max);
         List<Double> limits = Numbers.limits(cells, metric).stream()
-                .filter(limit -> !isLoss(metric) && limit > 0 && limit <= 2 * max)
+                .filter(limit -> limit > 0 && limit <= 2 * max)
                 .toList();
         values.addAll(limits);
         Scale scale = isOneCurve
                 ? Scale.linear(values.stream().reduce(0.0, Math::max))
                 : Scale.over(values, metric.unit() == Metric.Unit.MILLIS && !metric.isUsuallyZero());
         return new ValueAxis(metric, scale, limits);
-    }
-
-    /** Losses get no mean, since that of the valid tests would deny them, and no limit, which would hide their dots. */
-    private static boolean isLoss(Metric metric) {
-        return DotChart.LOSSES.contains(metric);
     }
 
     private boolean isInSeconds() {
@@ -76,23 +71,20 @@ record ValueAxis(Metric metric, Scale scale, List<Double> limits) {
         return ticks;
     }
 
-    /** The coordinate of a test; empty if it has no value. */
-    Optional<Double> coordinate(CellRecord cell) {
-        return Optional.ofNullable(cell.metric(metric)).map(scale::coordinate);
+    /** The test must have a value. */
+    double coordinate(CellRecord cell) {
+        return scale.coordinate(Objects.requireNonNull(cell.metric(metric)));
     }
 
-    /** The coordinate of the mean of one setting's valid tests, which is the number that tables show. */
-    Optional<Double> coordinateOfMean(CellGroup setting) {
-        if (isLoss(metric)) {
-            return Optional.empty();
-        }
-        return CaseMetrics.mean(
-                        setting.cells().stream().filter(Variant::isMeasured).toList(), metric)
-                .map(scale::coordinate);
+    /** The coordinate of the number that tables show for a configuration. */
+    Optional<Double> coordinateOfMean(List<CellRecord> repeats) {
+        return Optional.of(Alternative.sample(repeats, metric))
+                .filter(sample -> sample.size() > 0)
+                .map(sample -> scale.coordinate(sample.mean()));
     }
 
-    List<Double> coordinatesOfLimits(CellGroup setting) {
-        return Numbers.limits(setting.cells(), metric).stream()
+    List<Double> coordinatesOfLimits(List<CellRecord> cells) {
+        return Numbers.limits(cells, metric).stream()
                 .filter(limits::contains)
                 .map(scale::coordinate)
                 .toList();

@@ -6,11 +6,9 @@ import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.effects.ChangeRule;
 import dev.glomers.runner.report.effects.MetricChange;
 import dev.glomers.runner.report.effects.MetricChange.Outcome;
-import dev.glomers.runner.report.effects.Sensitivity;
 import dev.glomers.runner.report.format.Numbers;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The change of one metric in one setting, or over several.
@@ -20,6 +18,8 @@ import java.util.Optional;
 record JudgedMetric(String where, List<Delta> deltas, MetricChange change, Judgement judgement) {
     static final Comparator<JudgedMetric> BY_IMPORTANCE =
             comparing(JudgedMetric::judgement).thenComparing(it -> -it.change().size());
+
+    private static final double CUSTOMARY_ERROR_RATE = 0.05;
 
     /** @param deltas a single one, or several that are all comparable */
     static JudgedMetric of(String where, List<Delta> deltas, ChangeRule rule, Criteria criteria) {
@@ -49,7 +49,11 @@ record JudgedMetric(String where, List<Delta> deltas, MetricChange change, Judge
                 && change.exceedsThreshold()
                 && (change.repeats() < ChangeRule.FEWEST_REPEATS
                         || larger() >= 2 * smaller()
-                        || sensitivity().filter(Sensitivity::isNearlyClear).isPresent());
+                        || change.uncertainty()
+                                .filter(any -> !metric().isUsuallyZero())
+                                .flatMap(MetricChange.Uncertainty::estimate)
+                                .filter(noise -> noise.pValue() < CUSTOMARY_ERROR_RATE)
+                                .isPresent());
     }
 
     double smaller() {
@@ -60,23 +64,19 @@ record JudgedMetric(String where, List<Delta> deltas, MetricChange change, Judge
         return Math.max(change.before(), change.after());
     }
 
-    Optional<Sensitivity> sensitivity() {
-        return change.rule()
-                .sensitivity(change, deltas.stream().map(Delta::samples).toList());
-    }
-
     Difference row() {
         String interval = change.intervalText();
         String remark = interval.isEmpty() ? "" : change.rule().intervalName() + " " + interval;
-        String before = mean(change.before());
+        String before = Numbers.mean(metric(), change.before());
+        boolean isGeometric = ChangeRule.hasGeometricMeans(
+                metric(), deltas.stream().map(Delta::samples).toList());
         return new Difference(
-                judgement, metric().words(), where, before, mean(change.after()), change.ratioText(), remark);
-    }
-
-    /** A mean count of 0.3 does not show as 0. */
-    private String mean(double mean) {
-        return (Numbers.figure(metric(), mean, List.of(0.0)) + " "
-                        + metric().unit().suffix())
-                .strip();
+                judgement,
+                metric().words(),
+                where + (isGeometric ? " (geometric mean)" : ""),
+                before,
+                Numbers.mean(metric(), change.after()),
+                change.ratioText(),
+                remark);
     }
 }

@@ -89,18 +89,14 @@ public record ChangeRule(OptionalDouble threshold, double errorRate) {
         return new MetricChange(metric, this, before, after, repeats, narrower, outcome);
     }
 
-    private static boolean isGeometric(Metric metric, List<Contrast> settings) {
-        return !metric.isUsuallyZero()
-                && settings.stream().flatMap(Contrast::both).allMatch(it -> it.min() > 0);
+    /** Whether {@link #judge} gives geometric means for these settings. */
+    public static boolean hasGeometricMeans(Metric metric, List<Contrast> settings) {
+        return settings.size() > 1 && isGeometric(metric, settings);
     }
 
-    /** Empty with too few repeats to measure the noise, and for a metric whose changes are no factors. */
-    public Optional<Sensitivity> sensitivity(MetricChange change, List<Contrast> settings) {
-        if (change.repeats() < FEWEST_REPEATS || !isGeometric(change.metric(), settings)) {
-            return Optional.empty();
-        }
-        Uncertainty measured = measured(change.metric(), settings, change.before(), true);
-        return measured.estimate().map(noise -> new Sensitivity(change, noise));
+    static boolean isGeometric(Metric metric, List<Contrast> settings) {
+        return !metric.isUsuallyZero()
+                && settings.stream().flatMap(Contrast::both).allMatch(it -> it.min() > 0);
     }
 
     private Outcome outcome(Metric metric, double base, double difference, Interval interval) {

@@ -20,7 +20,14 @@ import java.util.function.Function;
  * @param where the faults of the compared settings, as in {@code nemesis=partition}; empty unless they vary, too
  * @param settings how many pairs of configurations the change rests on
  */
-public record Effect(String condition, String from, String to, String where, int settings, MetricChange change) {
+public record Effect(
+        String condition,
+        String from,
+        String to,
+        String where,
+        int settings,
+        boolean hasGeometricMeans,
+        MetricChange change) {
     /** The effects of one of a variant's conditions, while the rest of {@code all} are held equal. */
     static List<Effect> of(Variant variant, String condition, List<String> all, Metric metric) {
         List<CellRecord> cells = new ArrayList<>(Axes.sorted(variant.cells(), List.of(condition)));
@@ -54,8 +61,14 @@ public record Effect(String condition, String from, String to, String where, int
                 if (!samples.isEmpty()) {
                     String from = valueOf.apply(byValue.get(0).get(0));
                     String to = valueOf.apply(byValue.get(i).get(0));
-                    effects.add(
-                            new Effect(name, from, to, where, samples.size(), ChangeRule.USUAL.judge(metric, samples)));
+                    effects.add(new Effect(
+                            name,
+                            from,
+                            to,
+                            where,
+                            samples.size(),
+                            ChangeRule.hasGeometricMeans(metric, samples),
+                            ChangeRule.USUAL.judge(metric, samples)));
                 }
             }
         });

@@ -59,6 +59,7 @@ public final class EffectTable {
         row.put("evidence", !change.isClear() ? "none" : estimate.isPresent() ? "clear" : "consistent");
         row.put("difference:low", rounded(change.interval().map(Interval::low).orElse(Double.NaN)));
         row.put("difference:high", rounded(change.interval().map(Interval::high).orElse(Double.NaN)));
+        row.put("kind-of-mean", effect.hasGeometricMeans() ? "geometric" : "arithmetic");
         return row;
     }
 

@@ -61,6 +61,25 @@ public record MetricChange(
         return outcome == Outcome.WORSE || outcome == Outcome.BETTER;
     }
 
+    /** Whether the difference would matter, but may be chance. */
+    public boolean isOpen() {
+        return outcome == Outcome.UNDECIDED && exceedsThreshold();
+    }
+
+    MetricChange withMeans(double otherBefore, double otherAfter) {
+        return new MetricChange(metric, rule, otherBefore, otherAfter, repeats, uncertainty, outcome);
+    }
+
+    public boolean hasRatio() {
+        return before > 0 && after > 0;
+    }
+
+    /** For a table: {@code 3.1 ×} if the change is clear, {@code 3.1 ×?} if it is open, and otherwise nothing. */
+    public String brief() {
+        String size = hasRatio() ? ratioText() : isRise() ? "more" : "less";
+        return isClear() ? size : isOpen() ? size + "?" : "";
+    }
+
     public boolean isRise() {
         return after > before;
     }

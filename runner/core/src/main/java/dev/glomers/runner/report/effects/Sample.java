@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,12 @@ public record Sample(SortedMap<String, Double> bySeed, boolean hasFaults, double
         return new Sample(bySeed, hasFaults, fewestOps);
     }
 
+    /** The statistic that stands for these tests; empty if none of them has the metric. */
+    public static Optional<Double> meanOf(List<CellRecord> tests, Metric metric) {
+        Sample sample = of(tests, metric);
+        return sample.size() == 0 ? Optional.empty() : Optional.of(sample.mean());
+    }
+
     public int size() {
         return bySeed.size();
     }
@@ -62,11 +69,11 @@ public record Sample(SortedMap<String, Double> bySeed, boolean hasFaults, double
         return new Sample(logarithms, hasFaults, fewestOps);
     }
 
-    double min() {
+    public double min() {
         return Collections.min(bySeed.values());
     }
 
-    double max() {
+    public double max() {
         return Collections.max(bySeed.values());
     }
 

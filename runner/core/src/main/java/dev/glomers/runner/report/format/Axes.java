@@ -28,12 +28,15 @@ public final class Axes {
     public static final String NEMESIS = TestOption.NEMESIS.label();
 
     /** The axis of tests that belong to several cases. Its name is empty, so that no parameter can have it. */
-    static final String CASE = "";
+    public static final String CASE = "";
 
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,15}(\\.\\d{1,9})?");
 
     /** Where two parameters say the same, such as a node and its command, the one that stands here is the axis. */
     private static final List<String> PREFERRED = List.of(CASE, "node", NEMESIS, "node-count", "strategy", "program");
+
+    /** The parameters that can name the program, the best name first. */
+    public static final List<String> PROGRAM = List.of("node", "program", "command", "bin");
 
     /** These say what a test asks, although they are no options. */
     public static final List<String> TASKS = List.of("workload", "scenario");

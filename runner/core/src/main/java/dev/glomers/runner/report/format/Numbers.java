@@ -81,6 +81,11 @@ public final class Numbers {
                 : (figure(metric, value) + " " + metric.unit().suffix()).strip();
     }
 
+    /** A mean with its unit. A mean count of 0.3 does not show as 0. */
+    public static String mean(Metric metric, double mean) {
+        return (figure(metric, mean, List.of(0.0)) + " " + metric.unit().suffix()).strip();
+    }
+
     /** A cell's measurement with its unit, and with enough digits to see whether it meets the cell's limits. */
     public static String withUnitOf(CellRecord cell, Metric metric) {
         return cell.metric(metric) == null

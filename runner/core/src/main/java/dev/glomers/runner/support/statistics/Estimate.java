@@ -12,6 +12,26 @@ public record Estimate(double value, double standardError, double degreesOfFreed
         return values.stream().mapToDouble(Double::doubleValue).average().orElseThrow();
     }
 
+    /** That of the mean of at least two values. */
+    public static double standardError(Collection<Double> values) {
+        return Math.sqrt(sumOfSquares(values) / (values.size() - 1) / values.size());
+    }
+
+    /** The difference of the means of two independent samples with the same variance, as in Student's t-test. */
+    public static Estimate ofDifference(Collection<Double> before, Collection<Double> after) {
+        int freedom = before.size() + after.size() - 2;
+        double variance = (sumOfSquares(before) + sumOfSquares(after)) / freedom;
+        return new Estimate(
+                mean(after) - mean(before), Math.sqrt(variance / before.size() + variance / after.size()), freedom);
+    }
+
+    private static double sumOfSquares(Collection<Double> values) {
+        double mean = mean(values);
+        return values.stream()
+                .mapToDouble(value -> (value - mean) * (value - mean))
+                .sum();
+    }
+
     /** The probability of an estimate at least this far from 0, in either direction, if the true value is 0. */
     public double pValue() {
         if (standardError < ROUNDING) {

@@ -28,6 +28,11 @@ public final class Steps {
     /** So many equal measurements show that there is no noise. */
     private static final int CERTAIN = 3;
 
+    /** A long series is divided in overlapping windows, so that the time stays linear and the steps are not limited. */
+    private static final int WINDOW = 60;
+
+    private static final int OVERLAP = 20;
+
     private final double[] measurements;
     private final double[] sums;
     private final double[] squares;
@@ -53,7 +58,7 @@ public final class Steps {
     }
 
     private List<Step> find() {
-        List<Integer> bounds = parts();
+        List<Integer> bounds = boundsOfWindows();
         while (bounds.size() > 2) {
             int weakest = IntStream.range(1, bounds.size() - 1)
                     .boxed()
@@ -70,6 +75,22 @@ public final class Steps {
                     bounds.get(i), mean(bounds.get(i - 1), bounds.get(i)), mean(bounds.get(i), bounds.get(i + 1))));
         }
         return steps;
+    }
+
+    private List<Integer> boundsOfWindows() {
+        List<Integer> bounds = new ArrayList<>(List.of(0));
+        for (int start = 0; start < measurements.length; start += WINDOW) {
+            int from = Math.max(0, start - OVERLAP);
+            int end = Math.min(measurements.length, start + WINDOW);
+            double[] window = Arrays.copyOfRange(measurements, from, Math.min(measurements.length, end + OVERLAP));
+            for (int bound : new Steps(window).parts()) {
+                if (from + bound >= Math.max(1, start) && from + bound < end) {
+                    bounds.add(from + bound);
+                }
+            }
+        }
+        bounds.add(measurements.length);
+        return bounds;
     }
 
     private double mean(int from, int to) {

@@ -4,8 +4,8 @@
 /** How far from a mark the pointer still means it, in pixels. */
 const NEAR = 24;
 
-/** What a page that knows its cells says of a mark without words, and does when one is clicked. */
-const cellMarks = {words: () => "", open: null};
+/** What a page that knows its cells does when a mark is clicked. */
+const cellMarks = {open: null};
 
 /** The figure at a place of an axis. */
 function figureAt(ends, part) {
@@ -27,7 +27,7 @@ function marksIn(panels) {
 
 function wordsOf({plot, element, across, down}) {
   const template = element.dataset.words ?? element.closest("[data-words]")?.dataset.words;
-  if (!template) return cellMarks.words(element);
+  if (!template) return "";
   const bottom = Number(plot.dataset.bottom), top = Number(plot.dataset.top);
   return template.replace("{x}", () => shown(figureAt(plot.dataset.x, across)))
     .replace("{y}", () => shown(figureAt(plot.dataset.y, (bottom - down) / (bottom - top))));

@@ -79,13 +79,16 @@ function showDetail(cell) {
 
 function startDetail() {
   const dialog = document.getElementById("detail");
-  const follow = () => {
+  // The address before the dialog opened, which may have the choice of the explorer.
+  let previous = location.pathname + location.search;
+  const follow = event => {
+    if (event && !/#c\d+$/.test(event.oldURL)) previous = event.oldURL;
     const place = /^#c(\d+)$/.exec(location.hash);
     if (place && Number(place[1]) < cellCount) showDetail(Number(place[1]));
     else if (dialog.open) dialog.close();
   };
   dialog.addEventListener("close", () => {
-    if (/^#c\d+$/.test(location.hash)) history.replaceState(null, "", location.pathname + location.search);
+    if (/^#c\d+$/.test(location.hash)) history.replaceState(null, "", previous);
   });
   dialog.addEventListener("click", event => { if (event.target === dialog) dialog.close(); });
   addEventListener("hashchange", follow);

@@ -3,7 +3,9 @@
 /** The metrics to choose from. */
 const COSTS = ["msgs-per-op", "stable-latency.p50", "stable-latency.max", "op-latency.p50", "op-latency.p95", "realtime-lag.max", "throughput", "downtime", "longest-gap"]
   .map(metricNamed).filter(metric => metric >= 0);
-let cost = COSTS[0] ?? -1;
+const answered = metricNamed(document.getElementById("overview")?.dataset.metric);
+if (answered >= 0 && !COSTS.includes(answered)) COSTS.push(answered);
+let cost = answered >= 0 ? answered : COSTS[0] ?? -1;
 
 const hasCost = cell => figureOf(cell, cost) !== null && !["bad", "expected"].includes(markOf(cell).name) && ["valid", "invalid", "unknown"].includes(statusOf(cell));
 

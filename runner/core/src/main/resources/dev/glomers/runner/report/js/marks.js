@@ -1,15 +1,19 @@
-// The marks of a run's charts describe their cells and open them.
+// The marks of a run's charts describe their tests and open them.
+
+function dotsOfTests(subject, point, {name}) {
+  const metric = metricNamed(name);
+  return subject.tests[point].filter(cell => figureOf(cell, metric) !== null).map(cell => ({
+    value: figureOf(cell, metric),
+    href: pageOf(cell),
+    hasFailed: statusOf(cell) !== "valid",
+    words: `${labelOf(cell)}: ${`${shownMetric(cell, metric)} ${run.metrics[metric].suffix}`.trim()}, ${statusOf(cell)}`,
+  }));
+}
 
 function startMarks() {
   cellMarks.open = mark => {
     const link = mark.closest("a");
     if (link) location.href = link.getAttribute("href");
   };
-  cellMarks.words = mark => {
-    const cell = Number(mark.dataset.c);
-    const figures = mark.closest("[data-figures]").dataset.figures.split(" ").map(metricNamed)
-      .filter(metric => figureOf(cell, metric) !== null)
-      .map(metric => `${run.metrics[metric].words} ${shownMetric(cell, metric)} ${run.metrics[metric].suffix}`.trim());
-    return [labelOf(cell), ...figures, statusOf(cell)].join("\n");
-  };
+  document.querySelectorAll(".explorer").forEach(root => startExplorer(root, "test", dotsOfTests));
 }

@@ -2,6 +2,6 @@ startTheme();
 startGrid();
 startNodes();
 startTable();
-startCharts();
 startMarks();
+startCharts();
 startDetail();

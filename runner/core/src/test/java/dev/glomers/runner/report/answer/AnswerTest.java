@@ -9,6 +9,7 @@ import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.ReportChoice;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.archive.SampleRuns;
@@ -18,7 +19,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,9 +26,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 final class AnswerTest {
     private final List<SampleCells> cells = new ArrayList<>();
+
+    private ReportChoice choice = ReportChoice.NONE;
 
     @TempDir
     private Path folder = Path.of("");
@@ -53,18 +57,19 @@ final class AnswerTest {
 
     private List<Answer> answers() {
         List<CellRecord> records = cells.stream().map(SampleCells::record).toList();
-        return Answer.of(Variation.of(new Run(folder, SampleRuns.manifest("trial", "Which?", List.of()), records)));
+        return Answer.of(
+                Variation.of(new Run(folder, SampleRuns.manifest("trial", "Which?", List.of()), records), choice));
     }
 
     private Answer compared() {
         return answers().get(0);
     }
 
-    private List<String> rows(int maxRows) {
-        return compared().table(maxRows).rows().stream()
+    private List<String> rows() {
+        return compared().table().rows().stream()
                 .map(row -> row.entries().stream()
                         .map(entry -> (entry.text() + (entry.isBest() ? "* " : " ") + entry.ratio()).strip())
-                        .collect(joining(" | ", (row.block() + " " + row.text()).strip() + ": ", "")))
+                        .collect(joining(" | ", row.text() + ": ", "")))
                 .toList();
     }
 
@@ -83,31 +88,80 @@ final class AnswerTest {
                         cell.with(Metric.STABLE_MAX, latencyMs).expectBelow(Metric.STABLE_MAX, 600, "< 600 ms"));
     }
 
-    @Test
-    void theFirstSentenceSaysWhereTheOrderChanges() {
-        addSteady("tree", "node-count=5", 4);
-        addSteady("star", "node-count=5", 2);
-        addSteady("tree", "node-count=25", 10);
-        addSteady("star", "node-count=25", 30);
+    private void choose(String by, Metric metric) {
+        choice = new ReportChoice(List.of(metric.label()), by);
+    }
 
-        assertEquals(List.of("5 nodes tree: 4", "star: 2* 0.5 ×", "25 nodes tree: 10*", "star: 30 3 ×"), rows(4));
-        assertEquals(List.of("tree: 10*", "star: 30 3 ×"), rows(3));
-        assertSentences("tree has the fewest messages per operation with 25 nodes, and star with 5 nodes.");
+    private void assertSays(String part) {
+        String text = String.join(" ", compared().sentences()) + " "
+                + compared().table().note();
+        assertTrue(text.contains(part), text);
     }
 
     @Test
-    void oneNoisyContestNarrowsAWinOnlyIfAnotherDesignHasTheBetterMean() {
-        for (String setting :
-                List.of("node-count=5 nemesis=none", "node-count=9 nemesis=none", "node-count=9 nemesis=kill")) {
-            addSteady("star", setting, 2);
-            addSteady("tree", setting, 4);
-        }
-        add("star", "node-count=5 nemesis=kill", 4, 9, 5);
-        add("tree", "node-count=5 nemesis=kill", 8, 4, 9);
-        assertTrue(compared().sentences().get(0).startsWith("star has the fewest messages per operation;"));
+    void sentencesNameTheBestDesignOrTheGrowthAndAlwaysWhereTheOrderReverses() {
+        addSteady("tree", "node-count=5", 4);
+        addSteady("star", "node-count=5", 2);
+        addSteady("tree", "node-count=20", 16);
+        addSteady("star", "node-count=20", 32);
+        String reversal = "The order reverses: star beats tree with 5 nodes, but loses to it with 20 nodes.";
 
-        lastRepeats().get(0).with(Metric.MSGS_PER_OP, 1);
-        assertTrue(compared().sentences().get(0).startsWith("star has the fewest messages per operation with "));
+        assertEquals(List.of("tree: 4 | 16*", "star: 2* 0.5 × | 32 2 ×"), rows());
+        assertSentences(
+                "star has the fewest messages per operation with 5 nodes (2 against 4 for tree); tree has the fewest with 20 nodes (16 against 32 for star).",
+                reversal);
+
+        choose("node-count", Metric.MSGS_PER_OP);
+        assertSentences(
+                "From 5 to 20 nodes, the messages per operation rose 4 × for tree (4 → 16, 2 × per doubling); rose 16 × for star (2 → 32, 4 × per doubling).",
+                reversal);
+    }
+
+    @Test
+    void aTimeOverTheLatencyGetsItsSlopeAndTheLastValueWithinItsLimit() {
+        for (int latency : List.of(0, 50, 100, 200)) {
+            addLimited("star", "latency=" + latency, 1, 2 * latency);
+            addLimited("line", "latency=" + latency, 1, 8 * latency);
+        }
+        choose("latency", Metric.STABLE_MAX);
+
+        assertEquals(4, rows().size());
+        assertSays("rose for line (0 → 1,600 ms, 8 ms per ms)");
+        assertSays("holds up to 200 ms of latency for star; holds up to 50 ms of latency (not with 100) for line.");
+    }
+
+    @Test
+    void aLimitThatIsMissedInBetweenIsNoThresholdAndThePeakIsNamed() {
+        List.of(1, 2, 3).forEach(nodes -> addLimited("star", "node-count=" + nodes, 1, nodes == 2 ? 900 : 100));
+        choose("node-count", Metric.STABLE_MAX);
+
+        assertSays("(100 → 100 ms, but 900 ms with 2 nodes)");
+        assertSays("holds with 1 or 3 nodes (not with 2).");
+    }
+
+    @Test
+    void faultsAreComparedWithTheirAbsenceWhereverItIsListed() {
+        addSteady("star", "nemesis=kill", 6);
+        addSteady("star", "nemesis=none", 2);
+        addSteady("star", "nemesis=pause", 3);
+        assertSentences("Compared with no faults, the messages per operation rose most under kills (2 → 6, 3 ×).");
+
+        add("star", "nemesis=partition", 2, 9, 4);
+        assertSays("but not clearly more than under partitions");
+        assertEquals("partition: 5 2.5 ×?", rows().get(3));
+    }
+
+    @Test
+    void aMetricThatIsZeroOrMissingIsSaidToBe() {
+        List.of("none", "kill").forEach(fault -> addSteady("star", "nemesis=" + fault, 2));
+        choose("nemesis", Metric.LOST_COUNT);
+        assertSentences("No test measured lost-count.");
+
+        cells.forEach(cell -> cell.with(Metric.LOST_COUNT, 0));
+        assertSentences("The number of lost values stayed at 0 in all 6 tests.");
+
+        lastRepeats().get(0).with(Metric.LOST_COUNT, 1).ended(CellStatus.INVALID, 1, "Lost 1 element.");
+        assertEquals(List.of("no faults: 0", "✗ kill: ✗ 0.3 more?"), rows());
     }
 
     @Test
@@ -121,115 +175,47 @@ final class AnswerTest {
                         "flush 50ms: 4 | 200*",
                         "flush 250ms: 2* 0.5 × | 400 2 ×",
                         "▲ flush 1.5s: 1 0.25 × | ▲ 1,600 8 ×"),
-                rows(9));
-        assertSentences(
-                "Of those within the limits in all 3 tests, flush 250ms has the fewest messages per operation,"
-                        + " but clearly loses to flush 50ms in maximum stable latency (2 ×).",
-                "flush 1.5s misses stable-latency.max < 600 ms in 3 of 3 tests.");
+                rows());
+        assertSays("Of those that pass, flush 250ms has the fewest messages per operation");
     }
 
     @Test
-    void theFirstSentenceCountsOnlyTheTestsThatTheCandidatesHavePassed() {
-        addLimited("slow", "node-count=5", 1, 900);
-        addLimited("star", "node-count=5", 2, 100);
-        addLimited("tree", "node-count=5", 4, 100);
-        addLimited("tree", "node-count=9", 4, 100);
-        assertTrue(compared().sentences().get(0).startsWith("Of those within the limits in all their 3 to 6 tests, "));
-
-        addLimited("star", "node-count=9", 2, 100);
-        addLimited("star", "node-count=25", 2, 900);
-        assertTrue(compared().sentences().get(0).startsWith("Of those within the limits in all 6 compared tests, "));
-    }
-
-    @Test
-    void aDesignIsMarkedEvenIfTheTableLeavesOutWhereItMissesALimit() {
-        addLimited("tree", "node-count=5", 1, 900);
-        addLimited("star", "node-count=5", 2, 100);
-        addLimited("tree", "node-count=25", 1, 100);
-        addLimited("star", "node-count=25", 2, 100);
-
-        assertEquals(List.of("▲ tree: 1 | 100", "star: 2 2 × | 100"), rows(2));
-        assertSentences(
-                "Only star passes all its tests.",
-                "tree misses stable-latency.max < 600 ms in 3 of 3 tests with 5 nodes.");
-    }
-
-    @Test
-    void nothingWinsIfAllDesignsMissTheLimit() {
-        addLimited("tree", "latency=10", 1, 900);
-        addLimited("star", "latency=10", 2, 900);
-
-        assertSentences(
-                "No design passes all its tests.",
-                "tree and star each miss stable-latency.max < 600 ms in 3 of 3 tests.");
-    }
-
-    @Test
-    void eachFaultHasAColumnAndNoWinIsClaimedUnderAFaultThatContradictsIt() {
-        addSteady("tree", "nemesis=none", 4);
-        addSteady("star", "nemesis=none", 2);
-        add("tree", "nemesis=kill,pause", 4, 9, 5);
-        add("star", "nemesis=kill,pause", 8, 4, 9);
-
-        assertEquals(List.of("no faults", "kill,pause"), compared().table(1).subheadings());
-        assertEquals(List.of("tree: 4 | 6", "star: 2* 0.5 × | 7"), rows(1));
-        assertTrue(
-                compared().sentences().get(0).startsWith("star has the fewest messages per operation with no faults"));
-    }
-
-    @Test
-    void manyFaultsHaveRowsAndASentenceNamesThoseThatBreakADesign() {
-        for (String fault : List.of("none", "kill", "pause", "partition")) {
-            addSteady("safe", "nemesis=" + fault, 2);
-            addSteady("naive", "nemesis=" + fault, 2);
-            if (fault.startsWith("p")) {
-                lastRepeats().get(0).ended(CellStatus.INVALID, 1, "Lost 1 element.");
-            }
-        }
-
-        assertEquals(
-                List.of("no faults: 2 | 2", "kill: 2 | 2", "✗ pause: 2 | ✗ 1/3", "✗ partition: 2 | ✗ 1/3"), rows(1));
-        assertSentences("Only safe passes all its tests.", "naive fails in 2 of 6 tests with pauses or partitions.");
-    }
-
-    @Test
-    void casesWithTheSameTestsAreDesigns() {
+    void casesAreDesignsIfTheyHaveTheSameTestsOrIfTheUserSaysSo() {
         addSteady("a", "latency=10ms", 4);
         lastRepeats().forEach(cell -> cell.named("tree"));
         addSteady("b", "latency=10", 2);
         lastRepeats().forEach(cell -> cell.named("star").seeded(cells.indexOf(cell)));
-        assertEquals(List.of("tree: 4", "star: 2* 0.5 ×"), rows(9));
+        assertEquals(List.of("tree: 4", "star: 2* 0.5 ×"), rows());
 
         lastRepeats().forEach(cell -> cell.with(Map.of("latency", "50")));
         assertEquals(List.of(), answers());
+
+        choose("case", Metric.MSGS_PER_OP);
+        assertEquals(List.of("tree: 4", "star: 2* 0.5 ×"), rows());
+        assertSays("The cases also differ in latency.");
     }
 
     @Test
-    void oneDesignGetsACurveForEachConditionAndNoWinner() {
-        for (int nodes : List.of(3, 6, 9)) {
-            List.of(10, 20).forEach(latency -> addSteady("star", "node-count=" + nodes + " latency=" + latency, nodes));
+    void anAxisCanRunAcrossCases() {
+        for (String design : List.of("star", "flood")) {
+            for (int nodes : List.of(3, 6)) {
+                addSteady(design, "node-count=" + nodes, nodes * design.length());
+                lastRepeats().forEach(cell -> cell.named(design + nodes));
+            }
         }
-
-        assertEquals(
-                List.of(
-                        "20 ms of latency 3 nodes: 3",
-                        "6 nodes: 6 2 ×",
-                        "9 nodes: 9 3 ×",
-                        "9 nodes 10 ms of latency: 9",
-                        "20 ms of latency: 9"),
-                rows(5));
-        assertSentences();
+        choose("node-count", Metric.MSGS_PER_OP);
+        assertEquals(List.of("3 nodes: 12 | 15", "6 nodes: 24 2 × | 30 2 ×"), rows());
     }
 
-    @Test
-    void aWaitBelowARoundTripIsThatOfTheHarness() {
-        addSteady("crdt", "workload=g-counter latency=100 rate=5", 1);
-        addSteady("crdt", "workload=g-counter latency=100 rate=9", 1);
-        cells.forEach(cell -> cell.with(Metric.OP_P50, 80));
-        assertEquals(1, compared().table(9).headings().size());
+    @ParameterizedTest
+    @EnumSource(names = {"STABLE_P50", "OP_P50"})
+    void aLatencyBelowOneHopIsExplained(Metric latency) {
+        List.of("gossip", "tree").forEach(design -> addSteady(design, "workload=broadcast latency=100", 1));
+        cells.forEach(cell -> cell.with(latency, 40));
+        assertSays("overtaking");
 
-        cells.forEach(cell -> cell.with(Map.of("overtaking", "true")));
-        assertEquals(2, compared().table(9).headings().size());
+        cells.forEach(cell -> cell.with(latency, 200));
+        assertFalse(compared().table().note().contains("overtaking"));
     }
 
     @Test
@@ -238,9 +224,9 @@ final class AnswerTest {
         add("star", "nemesis=kill", 7, 5, 6);
         add("flood", "nemesis=kill", 40, 60, 50);
 
-        assertEquals(List.of("tree: 5", "star: 6", "flood: 50 10 ×"), rows(9));
-        assertSentences("tree had the fewest messages per operation, but it takes more repeats to tell it from star;"
-                + " flood clearly loses to tree in messages per operation (10 ×).");
+        assertEquals(List.of("tree: 5", "star: 6 1.2 ×?", "flood: 50 10 ×"), rows());
+        assertSentences("tree may have the fewest messages per operation (5 against 6 for star).");
+        assertTrue(((CaseAnswer) compared()).isOpen());
     }
 
     @Test
@@ -250,9 +236,10 @@ final class AnswerTest {
         addSteady("tree", "node-count=5", 4);
         addSteady("star", "node-count=5", 2);
 
-        assertEquals(List.of("✗ lossy: ✗ 1/3", "tree: 4", "star: 2*"), rows(9));
-        assertTrue(compared().sentences().get(0).startsWith("Of those that pass all 3 tests, star has the fewest"));
-        assertEquals("lossy fails in 1 of 3 tests.", compared().sentences().get(1));
+        assertEquals(List.of("✗ lossy: ✗ 1/3", "tree: 4", "star: 2* 0.5 ×"), rows());
+        assertSentences(
+                "Of those that pass, star has the fewest messages per operation (2 against 4 for tree).",
+                "lossy fails in 1 of 3 tests.");
     }
 
     @Test
@@ -261,16 +248,7 @@ final class AnswerTest {
         cells.get(0).ended(CellStatus.UNKNOWN, 2, "No cas succeeded.");
         add("star", "nemesis=kill", 2, 2, 2, 2);
 
-        assertEquals(List.of("? tree: 4", "star: 2* 0.5 ×"), rows(9));
-    }
-
-    @Test
-    void whereOneConditionVariesAtATimeTheTableHasTheSettingThatTheCurvesShare() {
-        for (String design : List.of("star", "tree")) {
-            List.of(0, 100, 200).forEach(latency -> add(design, "node-count=25 latency=" + latency, 1));
-            List.of(5, 50).forEach(nodes -> add(design, "latency=100 node-count=" + nodes, 1));
-        }
-        assertEquals("25 nodes, 100 ms of latency", compared().table(2).title());
+        assertEquals(List.of("? tree: 4", "star: 2* 0.5 ×"), rows());
     }
 
     @Test
@@ -280,30 +258,24 @@ final class AnswerTest {
         assertSentences();
     }
 
+    @Test
+    void effectsNameTheirKindOfMean() throws IOException {
+        for (String fault : List.of("none", "kill")) {
+            addSteady("star", "node-count=3 nemesis=" + fault, 2);
+            addSteady("star", "node-count=9 nemesis=" + fault, 8);
+        }
+        String effects = Files.readString(report().resolveSibling("effects.csv"));
+
+        assertTrue(
+                effects.lines().anyMatch(row -> row.matches(".*per-op,nemesis,none,kill,,2,4,4,.*,geometric")),
+                effects);
+        assertTrue(effects.lines().anyMatch(row -> row.matches(".*per-op,node-count,.*,1,2,8,.*,arithmetic")), effects);
+    }
+
     private Path report() {
         cells.forEach(cell -> cell.with(Metric.STABLE_P50, 100));
         return Reports.write(
                 Archive.read(SampleRuns.write(Archive.open(folder), "trial", "Which?", cells, cells.size())));
-    }
-
-    @Test
-    void aDesignHasOneColourInAllTablesAndChartsOfAllCases() throws IOException {
-        List.of("tree", "star", "star", "epoch").forEach(name -> add(name, "latency=10", name.length()));
-        cells.subList(0, 2).forEach(cell -> cell.named("first"));
-        cells.subList(2, 4).forEach(cell -> cell.named("second").with(Map.of("latency", "20")));
-        String page = Files.readString(report());
-        List<String> inTables = colours("background:(#\\w+)\"></i>\\s*star", page);
-        List<String> inCharts = colours("stroke=\"(#\\w+)\">\\s*<a href=\"cells/c[12]/", page);
-        assertEquals(Collections.nCopies(2, inTables.get(0)), inTables);
-        assertEquals(Collections.nCopies(6, inTables.get(0)), inCharts, "a trade-off and two metrics in each case");
-    }
-
-    private static List<String> colours(String regex, String page) {
-        return Pattern.compile(regex)
-                .matcher(page)
-                .results()
-                .map(match -> match.group(1))
-                .toList();
     }
 
     @Test
@@ -315,6 +287,6 @@ final class AnswerTest {
         assertFalse(markup.matcher(Files.readString(page)).find());
         assertFalse(markup.matcher(Files.readString(page.resolveSibling("report.md")))
                 .find());
-        assertFalse((rows(9) + " " + compared().sentences()).contains("\u001b"));
+        assertFalse((rows() + " " + compared().sentences()).contains("\u001b"));
     }
 }

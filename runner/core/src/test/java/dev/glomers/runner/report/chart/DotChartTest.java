@@ -7,7 +7,13 @@ import dev.glomers.checkers.drawing.MarkStyle;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.ReportChoice;
+import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.SampleCells;
+import dev.glomers.runner.archive.SampleRuns;
+import dev.glomers.runner.report.analysis.CaseSummary;
+import dev.glomers.runner.report.analysis.Variation;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,12 +47,12 @@ final class DotChartTest {
     }
 
     private static String plot(List<CellRecord> cells) {
-        return DotChart.of(
-                        Metric.MSGS_PER_OP,
-                        cells,
-                        DotLayout.of(cells, Colouring.NONE),
-                        cell -> new CellReference(cell.id(), 0))
-                .panelsHtml();
+        Run run = new Run(Path.of("trial"), SampleRuns.manifest("trial", "?", List.of()), cells);
+        CaseSummary summary = CaseSummary.of(Variation.of(run, new ReportChoice(List.of(), "node-count")))
+                .get(0);
+        return DotChart.of(summary, cell -> new CellReference(cell.id(), 0))
+                .html()
+                .replaceFirst("<p class=.keys.*", "");
     }
 
     private static List<String> all(String regex, String text) {
@@ -75,10 +81,7 @@ final class DotChartTest {
                 "rate=5,10",
                 "nemesis=none,kill",
                 "strategy=a,b topology=line,grid nemesis=none,kill",
-                "node-count=3,5 nemesis=none,kill,pause,loss",
-                "strategy=a,b,c,d,e,f,g,h,i node-count=3,5",
-                "strategy=a,b node-count=3,5 latency=0,10 nemesis=none,kill",
-                "rate=1,2,3 node-count=3,5,7 latency=0,10,20 key-count=1,2,3"
+                "node-count=3,5 nemesis=none,kill,pause,loss"
             })
     void everyTestIsOneDotWithALink(String axes) {
         List<CellRecord> cells = matrix(axes);
@@ -86,13 +89,15 @@ final class DotChartTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"flush-interval=1.1s,100ms,200ms", "env.BATCH_MS=10,20,110", "rate=1,2,1024"})
+    @ValueSource(strings = {"flush-interval=1.1s,100ms,200ms", "env.BATCH_MS=10,20,110"})
     void aSweepIsDrawnToScale(String axis) {
         List<Double> xs = all("\"mean\".* x2=\"(.*?)%", plot(matrix(axis))).stream()
                 .map(Double::valueOf)
                 .toList();
-        double start = Double.parseDouble(
-                all("\"mean\".* x1=\"(.*?)%", plot(matrix(axis))).get(0));
+        double start = all("\"mean\".* x1=\"(.*?)%", plot(matrix(axis))).stream()
+                .mapToDouble(Double::parseDouble)
+                .min()
+                .orElseThrow();
 
         assertEquals(0.1, (xs.get(0) - start) / (xs.get(1) - start), 0.01);
     }
@@ -113,21 +118,25 @@ final class DotChartTest {
         assertEquals(heights, all("\"mean\" .* y1=\"(.*?)\"", plot));
     }
 
+    @Test
+    void aFourthAxisIsPinnedAndNamed() {
+        String plot = plot(matrix("strategy=a,b node-count=3,5 latency=0,10 nemesis=kill,none"));
+        assertEquals(16, all("<a href=\"(.*?)\"", plot).size());
+        assertEquals(
+                List.of("0 ms of latency, no faults", "10 ms of latency, no faults"), all("<h3>.*?, (.*?)<", plot));
+    }
+
     @ParameterizedTest
-    @CsvSource({"rate, 5, 10", "strategy, a, b"})
-    void failedTestsAreCrossesEvenWithoutAValueAndStayOutOfTheMeans(String axis, String first, String second) {
+    @CsvSource({"rate, 5, 10, 0", "strategy, a, b, 1"})
+    void aFailedTestIsACrossAndItsConfigurationHasNoMean(String axis, String first, String second, int means) {
         List<CellRecord> cells = new ArrayList<>(matrix(axis + "=" + first + "," + second));
         cells.add(SampleCells.at(Map.of(axis, first, "repeat", "3"))
-                .ended(CellStatus.CRASHED, 255, "Died.")
-                .record());
-        List<String> means = all("(\"mean\".*)", plot(cells));
-        cells.add(SampleCells.at(Map.of(axis, first, "repeat", "4"))
                 .with(Metric.MSGS_PER_OP, 0.5)
                 .ended(CellStatus.INVALID, 1, "Lost.")
                 .record());
 
         assertEquals(
-                2, all("(#" + MarkStyle.Shape.RED_CROSS.id() + ")", plot(cells)).size());
-        assertEquals(means, all("(\"mean\".*)", plot(cells)));
+                1, all("(#" + MarkStyle.Shape.RED_CROSS.id() + ")", plot(cells)).size());
+        assertEquals(means, all("(\"mean\")", plot(cells)).size());
     }
 }

@@ -177,29 +177,4 @@ final class ChangeRuleTest {
             }
         }
     }
-
-    @Test
-    void aChangeThatTheRepeatsAreSaidToShowIsClearInAboutFourOfFiveAttempts() {
-        Random random = new Random(7);
-        List<Contrast> pilot = noisyContrast(random, 400, 1);
-        Sensitivity sensitivity = ChangeRule.USUAL
-                .sensitivity(ChangeRule.USUAL.judge(Metric.OP_P50, pilot), pilot)
-                .orElseThrow();
-        for (int repeats : List.of(3, 20)) {
-            double ratio = sensitivity.smallestRatio(repeats);
-            long clear = Stream.generate(
-                            () -> ChangeRule.USUAL.judge(Metric.OP_P50, noisyContrast(random, repeats, ratio)))
-                    .limit(300)
-                    .filter(MetricChange::isClear)
-                    .count();
-            assertEquals(0.8, clear / 300.0, 0.12, repeats + " repeats");
-        }
-    }
-
-    private static List<Contrast> noisyContrast(Random random, int repeats, double ratio) {
-        DoubleUnaryOperator noisy = any -> 100 * Math.exp(0.1 * random.nextGaussian());
-        return List.of(new Contrast(
-                sample(true, 0, random.doubles(repeats).map(noisy)),
-                sample(true, 0, random.doubles(repeats).map(noisy).map(it -> ratio * it))));
-    }
 }

@@ -1,0 +1,94 @@
+package dev.glomers.runner.report.analysis;
+
+import static java.util.Comparator.comparing;
+import static java.util.stream.Collectors.joining;
+
+import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.ReportChoice;
+import dev.glomers.runner.report.format.Axes;
+import dev.glomers.runner.report.format.SafeText;
+import dev.glomers.runner.report.format.SettingWords;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * An axis along which tests can be compared.
+ *
+ * @param parameters usually one; several if they choose the design together
+ * @param values numbers ascend, the absence of faults comes first, and other values are in planned order
+ * @param labels the values as tables name them, such as {@code 5 nodes}
+ */
+public record Dimension(List<String> parameters, List<String> values, List<String> labels, boolean isNumeric) {
+    /** The name for all parameters that choose the program, such as the case and the arguments. */
+    public static final String DESIGN = "design";
+
+    public static Dimension of(List<CellRecord> cells, List<String> parameters) {
+        List<CellRecord> sorted = new ArrayList<>(Axes.sorted(cells, parameters));
+        if (parameters.contains(Axes.NEMESIS)) {
+            sorted.sort(comparing(cell -> !Axes.value(cell, Axes.NEMESIS).equals(Axes.NONE)));
+        }
+        Map<String, String> labels = new LinkedHashMap<>();
+        for (CellRecord cell : sorted) {
+            labels.computeIfAbsent(value(cell, parameters), any -> label(cell, parameters));
+        }
+        List<String> values = List.copyOf(labels.keySet());
+        return new Dimension(
+                parameters,
+                values,
+                List.copyOf(labels.values()),
+                !parameters.contains(Axes.CASE) && Axes.areNumbers(values));
+    }
+
+    private static String value(CellRecord cell, List<String> parameters) {
+        return parameters.size() == 1 ? Axes.value(cell, parameters.get(0)) : Axes.label(cell, parameters);
+    }
+
+    private static String label(CellRecord cell, List<String> parameters) {
+        String label = Axes.label(cell, parameters);
+        return label.isEmpty() ? SafeText.visible(Axes.labelWithCase(cell, List.of())) : label;
+    }
+
+    /** The name after {@code by}. */
+    public String name() {
+        if (parameters.size() > 1) {
+            return DESIGN;
+        }
+        return parameters.contains(Axes.CASE) ? ReportChoice.CASE : SafeText.visible(parameters.get(0));
+    }
+
+    public int size() {
+        return values.size();
+    }
+
+    public int indexOf(CellRecord cell) {
+        return values.indexOf(value(cell, parameters));
+    }
+
+    public String label(CellRecord cell) {
+        return labels.get(indexOf(cell));
+    }
+
+    /** Empty unless the axis is numeric. Times are in milliseconds. */
+    public List<Double> numbers() {
+        return isNumeric ? values.stream().map(Axes::number).toList() : List.of();
+    }
+
+    /** Whether the values choose the program, and not the conditions under which it runs. */
+    public boolean isOfPrograms() {
+        return parameters.stream().noneMatch(name -> Axes.isOption(name) || Axes.TASKS.contains(name));
+    }
+
+    /** What can follow "with": {@code 5 or 25 nodes}, {@code kills or pauses}, {@code star}. */
+    public String words(List<Integer> indexes) {
+        return isOfPrograms() && !isNumeric
+                ? indexes.stream().map(labels::get).collect(joining(" or "))
+                : SettingWords.atAnyOf(
+                        parameters.get(0), indexes.stream().map(values::get).toList());
+    }
+
+    public String words(int index) {
+        return words(List.of(index));
+    }
+}

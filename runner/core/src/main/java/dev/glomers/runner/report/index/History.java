@@ -1,0 +1,167 @@
+package dev.glomers.runner.report.index;
+
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.runner.archive.CellGroup;
+import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.Run;
+import dev.glomers.runner.archive.RunClock;
+import dev.glomers.runner.report.analysis.CaseSummary;
+import dev.glomers.runner.report.analysis.Variation;
+import dev.glomers.runner.report.answer.Alternative;
+import dev.glomers.runner.report.answer.AnswerTable;
+import dev.glomers.runner.report.effects.MetricChange;
+import dev.glomers.runner.report.effects.Sample;
+import dev.glomers.runner.report.format.Numbers;
+import dev.glomers.runner.report.format.ProvenanceLines;
+import dev.glomers.runner.report.format.SafeText;
+import dev.glomers.runner.report.format.StatusMark;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * All runs of an experiment whose metrics can be compared, because they had the same engine and clock.
+ *
+ * @param runs oldest first
+ */
+public record History(List<Entry> runs) {
+    /** One run, with the repeats of each configuration by its id, which stays the same when a fixed option changes. */
+    public record Entry(ListedRun listed, Run run, Map<String, List<CellRecord>> configurations) {
+        private static Entry of(ListedRun listed, Run run) {
+            return new Entry(
+                    listed,
+                    run,
+                    CellGroup.by(run.cells(), cell -> CellGroup.idWithoutRepetition(cell.id(), cell.parameters())));
+        }
+
+        /** What the runs of a history share: {@code on Maelstrom (docker) in virtual time}. */
+        String setting() {
+            String engine = listed.isOnMaelstrom() ? " (" + listed.summary().engine() + ") " : " ";
+            return SafeText.visible(("on " + listed.harness() + engine
+                                    + RunClock.of(run.manifest()).phrase())
+                            .strip()
+                    + (listed.summary().isQuick() ? ", with --quick" : ""));
+        }
+
+        public List<CellRecord> repeats(String configuration) {
+            return configurations.getOrDefault(configuration, List.of());
+        }
+
+        /** The commit and the user's label, or else the run's id. */
+        public String version() {
+            String version = ProvenanceLines.inWords(listed.summary().provenance());
+            return SafeText.visible(version.isEmpty() ? run.manifest().runId() : version);
+        }
+
+        /** {@code 20270103T132422Z, my-node 3f2a91c, "before"}. */
+        public String label() {
+            String version = ProvenanceLines.inWords(listed.summary().provenance());
+            return SafeText.visible(run.manifest().runId() + (version.isEmpty() ? "" : ", " + version));
+        }
+    }
+
+    /** The histories with at least two runs. That with the newest run comes first. */
+    public static List<History> of(List<ListedRun> newestFirst) {
+        List<Entry> all = new ArrayList<>();
+        if (newestFirst.size() > 1) {
+            newestFirst.forEach(listed -> listed.measurements().ifPresent(run -> all.add(Entry.of(listed, run))));
+        }
+        Collection<List<Entry>> alike = CellGroup.by(all, Entry::setting).values();
+        alike.forEach(Collections::reverse);
+        return alike.stream().filter(runs -> runs.size() > 1).map(History::new).toList();
+    }
+
+    /** {@code 30 runs on the simulator}. */
+    public String heading() {
+        return Plural.of(runs.size(), "run") + " " + runs.get(0).setting();
+    }
+
+    /** The cases of the newest run, or of an earlier one if the newest ran only some of its configurations. */
+    public List<CaseSummary> cases() {
+        Entry widest = runs.get(runs.size() - 1);
+        for (int index = runs.size() - 2; index >= 0; index--) {
+            Set<String> earlier = runs.get(index).configurations().keySet();
+            if (earlier.size() > widest.configurations().size()
+                    && earlier.containsAll(widest.configurations().keySet())) {
+                widest = runs.get(index);
+            }
+        }
+        return CaseSummary.of(Variation.of(widest.run()));
+    }
+
+    /** The metrics of the experiment's report. */
+    public List<Metric> reportedMetrics() {
+        return cases().stream()
+                .flatMap(summary -> summary.metrics().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Those of the report, and then those that {@code compare} judges. */
+    public List<Metric> metrics() {
+        return Stream.concat(reportedMetrics().stream(), Metric.key().stream())
+                .distinct()
+                .toList();
+    }
+
+    public List<String> configurations() {
+        return runs.stream()
+                .flatMap(run -> run.configurations().keySet().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** A row for each of these runs, with its means, and the ratio of each step. */
+    public AnswerTable table(
+            List<Integer> shown, List<Metric> metrics, List<String> configurations, List<RunStep> steps) {
+        Map<List<?>, MetricChange> changes = RunStep.byPlace(steps);
+        List<AnswerTable.Row> rows = new ArrayList<>();
+        for (int index : shown) {
+            Entry run = runs.get(index);
+            List<AnswerTable.Entry> entries = new ArrayList<>();
+            for (Metric metric : metrics) {
+                for (String id : configurations) {
+                    Sample sample = Alternative.sample(run.repeats(id), metric);
+                    MetricChange change = changes.get(List.of(index, id, metric));
+                    entries.add(new AnswerTable.Entry(
+                            Numbers.figure(metric, sample.size() == 0 ? null : sample.mean(), List.of(0.0)),
+                            StatusMark.GOOD,
+                            change == null ? "" : change.brief(),
+                            false,
+                            sample.size() == 0 ? 0 : sample.mean()));
+                }
+            }
+            rows.add(new AnswerTable.Row(
+                    run.version(), StatusMark.ofAll(run.run().cells()), entries));
+        }
+        return new AnswerTable(
+                metrics.stream().map(Numbers::nameWithUnit).toList(),
+                configurations.stream().map(SafeText::visible).toList(),
+                rows,
+                "Means of the repeats. A ratio marks a step; those with ? may be chance.");
+    }
+
+    /** The indexes of at most so many runs: the first and the last, both sides of the newest steps, and others at even distances. */
+    public List<Integer> thinned(int count, List<RunStep> steps) {
+        Stream<Integer> atSteps = steps.stream()
+                .map(RunStep::run)
+                .sorted(Comparator.reverseOrder())
+                .flatMap(run -> Stream.of(run, run - 1));
+        Stream<Integer> even =
+                IntStream.range(0, count).mapToObj(index -> (int) ((count - 1L - index) * runs.size() / count));
+        return Stream.of(Stream.of(0, runs.size() - 1), atSteps, even)
+                .flatMap(Function.identity())
+                .distinct()
+                .limit(count)
+                .sorted()
+                .toList();
+    }
+}

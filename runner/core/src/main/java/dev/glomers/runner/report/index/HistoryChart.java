@@ -1,0 +1,110 @@
+package dev.glomers.runner.report.index;
+
+import dev.glomers.checkers.drawing.MarkStyle;
+import dev.glomers.runner.archive.CellGroup;
+import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.report.analysis.CaseSummary;
+import dev.glomers.runner.report.answer.Alternative;
+import dev.glomers.runner.report.chart.ChartView;
+import dev.glomers.runner.report.chart.ExplorerData;
+import dev.glomers.runner.report.effects.MetricChange;
+import dev.glomers.runner.report.effects.Sample;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** A history with its steps, for the explorer, in which the run is one more axis. */
+public record HistoryChart(History history, List<RunStep> steps) {
+    /** The name of that axis. */
+    public static final String RUN = "run";
+
+    /** Keeps the index below about two megabytes for each experiment. The steps come from all runs in any case. */
+    private static final int MAX_POINTS = 15_000;
+
+    private static final int MIN_RUNS = 10;
+
+    public static HistoryChart of(History history) {
+        return new HistoryChart(history, new StepSearch(history).find(history.metrics()));
+    }
+
+    /** The remarks about the runs with steps, by their indexes, the newest first. */
+    public Map<Integer, List<RunStep.Remark>> remarks() {
+        return new TreeMap<>(RunStep.remarks(steps)).descendingMap();
+    }
+
+    public List<ExplorerData> data() {
+        List<Integer> shown = history.thinned(
+                Math.max(
+                        MIN_RUNS,
+                        MAX_POINTS / Math.max(1, history.configurations().size())),
+                steps);
+        List<Metric> metrics = history.metrics();
+        return history.cases().stream()
+                .map(summary -> data(summary, shown, metrics))
+                .filter(it -> !it.metrics().isEmpty())
+                .toList();
+    }
+
+    private ExplorerData data(CaseSummary summary, List<Integer> shown, List<Metric> metrics) {
+        List<CellGroup> configurations = CellGroup.of(summary.cells());
+        List<List<Integer>> points = new ArrayList<>();
+        for (CellGroup configuration : configurations) {
+            List<Integer> position = summary.position(configuration.first());
+            IntStream.range(0, shown.size())
+                    .forEach(run -> points.add(
+                            Stream.concat(Stream.of(run), position.stream()).toList()));
+        }
+        List<ExplorerData.Column> columns = Stream.concat(summary.metrics().stream(), metrics.stream())
+                .distinct()
+                .map(metric -> column(metric, configurations, shown))
+                .filter(column -> column.means().stream().anyMatch(Objects::nonNull))
+                .toList();
+        List<ExplorerData.Axis> axes = new ArrayList<>(ExplorerData.Axis.of(ChartView.of(summary)));
+        axes.add(0, axis(shown));
+        String name = (summary.name().isEmpty() ? "" : summary.name() + ", ")
+                + history.runs().get(0).setting()
+                + (shown.size() < history.runs().size()
+                        ? ", " + shown.size() + " of " + history.runs().size() + " runs"
+                        : "");
+        return new ExplorerData(
+                name,
+                axes,
+                summary.by().size() <= MarkStyle.MAX_ALTERNATIVES ? summary.by().name() : "",
+                "",
+                points,
+                List.of(),
+                columns);
+    }
+
+    private ExplorerData.Axis axis(List<Integer> shown) {
+        List<History.Entry> runs = shown.stream().map(history.runs()::get).toList();
+        return new ExplorerData.Axis(
+                RUN,
+                "runs, oldest first",
+                runs.stream().map(History.Entry::version).toList(),
+                runs.stream().map(History.Entry::label).toList(),
+                shown.stream().map(Integer::doubleValue).toList(),
+                shown.size() - 1,
+                runs.stream().map(run -> run.listed().link()).toList());
+    }
+
+    private ExplorerData.Column column(Metric metric, List<CellGroup> configurations, List<Integer> shown) {
+        Map<List<?>, MetricChange> changes = RunStep.byPlace(steps);
+        List<Sample> samples = new ArrayList<>();
+        StringBuilder signs = new StringBuilder();
+        for (String id : configurations.stream().map(CellGroup::id).toList()) {
+            for (int run : shown) {
+                samples.add(Alternative.sample(history.runs().get(run).repeats(id), metric));
+                MetricChange change = changes.get(List.of(run, id, metric));
+                signs.append(change == null ? " " : ExplorerData.sign(change));
+            }
+        }
+        ExplorerData.Column column = ExplorerData.Column.of(metric, samples);
+        column.changes().put(RUN, signs.toString());
+        return column;
+    }
+}

@@ -1,0 +1,44 @@
+@import dev.glomers.runner.report.Page
+@import dev.glomers.runner.report.answer.CaseAnswer
+@param Page page
+!{CaseAnswer first = page.comparisonsOfCases().stream().findFirst().orElse(null);}
+<section id="overview" data-metric="${first == null ? null : first.summary().metrics().get(0).label()}">
+@if(first == null || !first.name().isEmpty())
+<h2>${first == null ? "Metrics" : first.name()}</h2>
+@endif
+@if(first != null)
+@for(String sentence : first.sentences())
+<p class="finding">${sentence}</p>
+@endfor
+@endif
+<div class="comparison">
+@if(first != null)
+<div class="numbers">
+@template.answerTable(table = first.table())
+@if(!first.summary().isChosen())
+<p class="quiet">To change this comparison, add a line like this to the experiment: <code>${first.key()}</code></p>
+@endif
+</div>
+@endif
+<div class="explorer">
+<script type="application/json">$unsafe{page.explorerData()}</script>
+@if(first != null)
+$unsafe{page.chart(first).html()}
+@endif
+</div>
+</div>
+@if(first != null)
+<p class="setup quiet">${page.hasOneTable() ? page.setupWithFaults() : page.setupOf(first)}</p>
+@endif
+@for(CaseAnswer other : page.comparisonsOfCases().stream().skip(1).toList())
+!{var sentences = other.sentences();}
+<details class="case">
+<summary>${other.name()} <span>${sentences.isEmpty() ? "" : sentences.get(0)}</span></summary>
+@for(String sentence : sentences.stream().skip(1).toList())
+<p class="finding">${sentence}</p>
+@endfor
+@template.answerTable(table = other.table())
+<p class="setup quiet">${page.setupOf(other)} <a href="${Page.explorerLink(other)}">Show it in the chart</a></p>
+</details>
+@endfor
+</section>

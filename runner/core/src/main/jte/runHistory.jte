@@ -1,0 +1,19 @@
+@import dev.glomers.runner.report.ArchiveReport
+@param ArchiveReport.Section section
+<h3>When did it change?</h3>
+<div class="steps long" tabindex="0" role="region" aria-label="changes of ${section.name()}">
+@for(var chart : section.histories())
+@if(chart.steps().isEmpty())
+<p>No step was found in ${chart.history().heading()}.</p>
+@endif
+@for(var remarks : chart.remarks().entrySet())
+!{var run = chart.history().runs().get(remarks.getKey());}
+<p><a href="${run.listed().link().isEmpty() ? null : run.listed().link()}">${run.label()}</a> <span class="quiet">on ${run.listed().harness()}</span>
+@for(var step : remarks.getValue())
+<span class="${step.isWorse() ? "step worse" : "step"}">${step.text()}</span>
+@endfor
+</p>
+@endfor
+@endfor
+</div>
+<div class="explorer" data-of="${section.name()}"><script type="application/json">$unsafe{section.explorerData()}</script></div>

@@ -1,0 +1,163 @@
+package dev.glomers.runner.browser;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.SampleCells;
+import dev.glomers.runner.archive.SampleRuns;
+import dev.glomers.runner.report.ArchiveReport;
+import dev.glomers.runner.report.Reports;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.openqa.selenium.Keys;
+
+@NeedsChromium
+final class ExplorerIT {
+    @TempDir
+    private static Path folder = Path.of("");
+
+    private static Path report = Path.of("");
+    private static Browser browser;
+
+    @BeforeAll
+    static void writeTwoRunsAndStartTheBrowser() {
+        report = report(1);
+        report(3);
+        browser = Browser.start();
+    }
+
+    /** Messages grow with the nodes, twice as fast for the second design. Partitions make latencies longer and noisy. */
+    private static Path report(double factor) {
+        List<SampleCells> cells = new ArrayList<>();
+        for (int test = 0; test < 24; test++) {
+            int seed = test % 3;
+            int nodes = test % 6 < 3 ? 5 : 10;
+            boolean isCut = test % 12 >= 6;
+            cells.add(SampleCells.cell("c" + test / 3 + ",seed=" + seed)
+                    .with(Map.of(
+                            "strategy",
+                            test < 12 ? "star" : "</script><img>",
+                            "node-count",
+                            "" + nodes,
+                            "nemesis",
+                            isCut ? "partition" : "none",
+                            "seed",
+                            "" + seed))
+                    .seeded(seed)
+                    .with(Metric.MSGS_PER_OP, factor * nodes * (test < 12 ? 1 : 2) + 0.1 * (seed - 1))
+                    .with(Metric.STABLE_MAX, isCut ? 100 + 100 * seed : 100)
+                    .expectBelow(Metric.MSGS_PER_OP, 25, "< 25"));
+        }
+        return Reports.write(
+                Archive.read(SampleRuns.write(Archive.open(folder), "trial", "Which?", cells, cells.size())));
+    }
+
+    @AfterAll
+    static void stopTheBrowser() {
+        browser.close();
+    }
+
+    @AfterEach
+    void nothingLeftThePageAndNothingWentWrongInIt() {
+        assertEquals(List.of(), browser.console());
+        assertEquals(List.of(), browser.requestsThatLeft());
+        assertEquals(List.of(), browser.all("img"));
+    }
+
+    private static void choose(String menu, String value) {
+        browser.the(".explorer select[name='" + menu + "'] option[value='" + value + "']")
+                .click();
+    }
+
+    private static List<String> firstColumn() {
+        return browser.texts(".explorer tbody td:nth-child(2)");
+    }
+
+    @Test
+    void aChoiceShowsMeansWithIntervalsAndJudgementsAndItsAddressRestoresIt() {
+        browser.open(report, 1280);
+        choose("by", "node-count");
+        assertEquals(List.of("5 ± 0.25", "10 ± 0.25 2 ×"), firstColumn());
+
+        choose("by", "nemesis");
+        choose("metric", "stable-latency.max");
+        URI address = URI.create(browser.address());
+        browser.open(URI.create("data:,"), 1280).open(address, 1280);
+        assertEquals(List.of("100 ± 0", "200 ± 250 2 ×?"), firstColumn());
+    }
+
+    @Test
+    void anAxisWithoutLinesOrPanelsIsPinnedAndItsMenuKeepsTheFocus() {
+        browser.open(report, 1280);
+        assertEquals(24, browser.all(".explorer svg a").size());
+
+        choose("lines", "");
+        browser.the("select[name='at.node-count']").sendKeys(Keys.ARROW_DOWN);
+        assertEquals(12, browser.all(".explorer svg a").size());
+        assertEquals(List.of("10 ± 0.25", "20 ± 0.25 2 ×"), firstColumn());
+        assertEquals("at.node-count", browser.focused().getDomAttribute("name"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"by=node-count", "by=nemesis&scale=log", "by=gone&metric=gone&lines=gone&at.nemesis=gone"})
+    void theChartFitsOnAPhoneWithItsLimitsAndIntervals(String choice) {
+        browser.open(URI.create("data:,"), 390).open(URI.create(report.toUri() + "#" + choice), 390);
+
+        assertEquals(8, browser.all(".explorer .limit").size());
+        assertEquals(8, browser.all(".explorer .interval").size());
+        assertEquals(390L, browser.script("return document.documentElement.scrollWidth"));
+        assertEquals(
+                true,
+                browser.script(
+                        "return [...document.querySelectorAll('.explorer text')]"
+                                + ".map(text => text.getBoundingClientRect()).every(box => box.left >= 0 && box.right <= 390)"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"dark, 'rgb(230, 237, 243)'", "light, 'rgb(31, 35, 40)'"})
+    void theSavedChartStandsAloneInTheColoursOfTheTheme(String theme, String ink) throws IOException {
+        browser.system(theme).open(report, 1280);
+        Object saved = browser.promised("HTMLAnchorElement.prototype.click = (done => function () {"
+                + " done(decodeURIComponent(this.href.split(',')[1])); })(arguments[0]);"
+                + "document.querySelector('.explorer button').click();");
+
+        browser.open(Files.writeString(folder.resolve(theme + ".svg"), saved.toString()), 1280);
+        assertEquals(24, browser.all("a").size());
+        assertEquals(ink, browser.script("return getComputedStyle(document.querySelector('text')).fill"));
+    }
+
+    @Test
+    void withoutScriptsThePageHasTheSentenceTheTableAndAChart() throws IOException {
+        String page = Files.readString(report).replace("<script>", "<script type=text/plain>");
+        browser.open(Files.writeString(report.resolveSibling("plain.html"), page), 1280);
+
+        assertTrue(browser.texts("#overview .finding").get(0).startsWith("star has the fewest messages"));
+        assertEquals(8, browser.all(".numbers tbody td").size());
+        assertEquals(24, browser.all(".explorer .plot a").size());
+    }
+
+    @Test
+    void theIndexHasTheRunsAsAnAxisAndADotOpensItsRun() throws InterruptedException {
+        browser.open(ArchiveReport.write(Archive.open(folder)), 1280);
+        choose("at.node-count", "10 nodes");
+        assertEquals(List.of("10 ± 0.25", "30 ± 0.25 3 ×"), firstColumn());
+
+        browser.all(".explorer svg a path").get(1).click();
+        browser.await("the second run", () -> browser.address().endsWith("-2/report.html"));
+    }
+}
