@@ -25,6 +25,10 @@
       <artifactId>bench</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.glomers</groupId>
+      <artifactId>runner-programs</artifactId>
+    </dependency>
+    <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
@@ -157,7 +161,6 @@
             <configuration>
               <includes>
                 <include>dev/**</include>
-                <include>projects/**</include>
               </includes>
             </configuration>
           </execution>

@@ -158,6 +158,7 @@ $unsafe{Chart.shapes()}
 @endif
 @endif
 
+@template.programs(run = page.run())
 @if(!page.comparisons().isEmpty())
 <section id="records">
 <h2>Compared with published results</h2>

@@ -195,10 +195,11 @@ public record ArchiveReport(
     private static List<Answer> answers(List<ListedRun> runs, List<HuntRow> hunts) {
         List<Answer> answers = new ArrayList<>();
         for (ListedRun run : newestOfEachHarness(runs)) {
-            RunVerdict verdict = RunVerdict.of(run.table());
+            String verdict = run.brokenProgram().map(it -> it + " ").orElse("")
+                    + RunVerdict.of(run.table()).words();
             String origin = (run.summary().isQuick() ? "quick run on " : "on ") + run.harness() + ", "
                     + date(run.summary().start());
-            answers.add(new Answer(verdict.mark(), verdict.words(), origin, run.link()));
+            answers.add(new Answer(mark(run), verdict, origin, run.link()));
         }
         hunts.stream().limit(1).map(HuntRow::answer).forEach(answers::add);
         return answers;
@@ -213,7 +214,7 @@ public record ArchiveReport(
         long met = run.table().count("grade", "met");
         long missed = run.table().count("grade", "missed");
         long notRun = run.table().count("status", "not-run");
-        StatusMark mark = RunVerdict.of(run.table()).mark();
+        StatusMark mark = mark(run);
         List<String> remarks = new ArrayList<>();
         String grade = met + missed == 0 ? Numbers.NOTHING : met + "/" + (met + missed);
         if (!run.isComplete()) {
@@ -227,6 +228,12 @@ public record ArchiveReport(
         String name =
                 Archive.experimentOf(run.directory()) + "/" + run.directory().getFileName();
         return new Row(name, run.link(), run.summary(), grade, mark, String.join(", ", remarks), comparisons);
+    }
+
+    private static StatusMark mark(ListedRun run) {
+        return run.brokenProgram().isPresent()
+                ? StatusMark.BAD
+                : RunVerdict.of(run.table()).mark();
     }
 
     public static String date(Instant start) {

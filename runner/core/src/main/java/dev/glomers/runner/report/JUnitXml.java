@@ -6,12 +6,15 @@ import dev.glomers.checkers.drawing.Markup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Grade;
+import dev.glomers.runner.archive.ProgramFates;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunManifest;
+import dev.glomers.runner.programs.fate.ProgramFate;
 import dev.glomers.runner.report.format.CheckedExpectation;
 import dev.glomers.runner.report.format.StatusMark;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * A run in JUnit's XML format, which every CI can show. The experiment is a suite, and each cell is a test. A missed
@@ -29,8 +32,12 @@ record JUnitXml(Run run, Markup xml) {
     private String write() {
         RunManifest manifest = run.manifest();
         Duration spent = run.cells().stream().map(CellRecord::duration).reduce(Duration.ZERO, Duration::plus);
+        List<ProgramFate> broken = ProgramFates.of(run).brokenWithoutTest();
         Markup counts = new Markup()
-                .add(" tests=\"$\" failures=\"$\"", run.cells().size(), count("failure"))
+                .add(
+                        " tests=\"$\" failures=\"$\"",
+                        run.cells().size() + broken.size(),
+                        count("failure") + broken.size())
                 .add(" errors=\"$\" skipped=\"$\"", count("error"), count("skipped"))
                 .add(" time=\"$\"", seconds(spent));
         xml.raw("<?xml version=\"1.0\" encoding=\"UTF-8\"?>")
@@ -40,6 +47,12 @@ record JUnitXml(Run run, Markup xml) {
                 .add("<property name=\"engine\" value=\"$\"/>", manifest.engine())
                 .add("<property name=\"harness\" value=\"$\"/></properties>\n", manifest.harness());
         run.cells().forEach(this::add);
+        for (ProgramFate program : broken) {
+            xml.add("<testcase classname=\"$\" name=\"$\" time=\"0\">", manifest.experiment(), program.title())
+                    .add(
+                            "<failure type=\"broken\" message=\"broken program\">$</failure></testcase>\n",
+                            program.evidence());
+        }
         return xml.raw("</testsuite>\n</testsuites>\n").toString();
     }
 

@@ -227,7 +227,8 @@ public record Page(
     /** The sign of a summary. Nodes that were not handed in are not wrong. */
     public String sign() {
         Set<StatusMark> marks = answer.marks().keySet();
-        if (!marks.stream().allMatch(mark -> mark.isAsExpected() || mark == StatusMark.MISSING)) {
+        if (answer.mark() == StatusMark.BAD
+                || !marks.stream().allMatch(mark -> mark.isAsExpected() || mark == StatusMark.MISSING)) {
             return StatusMark.BAD.sign();
         }
         return (marks.contains(StatusMark.EXPECTED) ? StatusMark.EXPECTED : StatusMark.GOOD).sign();

@@ -20,7 +20,8 @@ public record PublishedComparison(
         List<PublishedComparison> comparisons = new ArrayList<>();
         for (int index = 0; index < run.cells().size(); index++) {
             CellRecord cell = run.cells().get(index);
-            for (PublishedRecord published : run.manifest().plan().get(index).records()) {
+            for (PublishedRecord published :
+                    run.manifest().comparableRecords(run.manifest().plan().get(index))) {
                 Metric.of(published.metric()).ifPresent(metric -> {
                     Double here = cell.status() == CellStatus.VALID ? cell.metric(metric) : null;
                     comparisons.add(new PublishedComparison(cell, metric, published, here));

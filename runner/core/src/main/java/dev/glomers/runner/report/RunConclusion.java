@@ -8,12 +8,14 @@ import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.ProgramFates;
 import dev.glomers.runner.archive.RunSummary;
 import dev.glomers.runner.report.analysis.TunedRun;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.answer.Overview;
 import dev.glomers.runner.report.effects.Variant;
 import dev.glomers.runner.report.format.CheckedExpectation;
+import dev.glomers.runner.report.format.SafeText;
 import dev.glomers.runner.report.format.StatusMark;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,9 +71,10 @@ public record RunConclusion(
             failures.removeIf(failed -> failed.isExpected() && faults.cells().contains(failed.first()));
         });
         StatusMark mark = tuned.flatMap(TunedRun::best).isPresent() ? StatusMark.GOOD : verdict.mark();
+        Optional<String> broken = ProgramFates.of(variation.run()).failure();
         return new RunConclusion(
-                mark,
-                ownHeadline.orElse(verdict.words()),
+                broken.isPresent() ? StatusMark.BAD : mark,
+                broken.map(it -> SafeText.visible(it) + " ").orElse("") + ownHeadline.orElse(verdict.words()),
                 sentences,
                 failures,
                 misses(listed),

@@ -7,7 +7,6 @@ import dev.glomers.bench.check.evidence.VerdictBasis;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.session.divergence.ComparisonText;
 import dev.glomers.bench.support.Enumeration;
-import dev.glomers.bench.support.ShellWords;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellGroup;
@@ -18,7 +17,7 @@ import dev.glomers.runner.archive.EvidenceExpectation;
 import dev.glomers.runner.archive.FileToRead;
 import dev.glomers.runner.archive.Gist;
 import dev.glomers.runner.archive.Grade;
-import dev.glomers.runner.archive.PackedCells;
+import dev.glomers.runner.archive.ProgramFates;
 import dev.glomers.runner.archive.ReplayRecord;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.cli.common.ExitCode;
@@ -30,9 +29,9 @@ import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.answer.Answer;
 import dev.glomers.runner.report.answer.CaseAnswer;
 import dev.glomers.runner.report.answer.Overview;
+import dev.glomers.runner.report.command.MoreRepeats;
 import dev.glomers.runner.report.command.NextStep;
 import dev.glomers.runner.report.command.TestHints;
-import dev.glomers.runner.report.compare.MoreSeeds;
 import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.report.format.StatusMark;
 import dev.glomers.runner.support.DisplayWidth;
@@ -104,6 +103,7 @@ public record RunScreen(Terminal terminal, Run run) {
                 .filter(FailedTests::isExpected)
                 .forEach(failed -> terminal.text(failed.label() + ": " + failed.words(), Style.DOUBTFUL));
         printLoad();
+        FateLines.print(terminal, run);
         basis(run).ifPresent(terminal::text);
         terminal.text(verdict(), style(ExitCode.of(run)));
     }
@@ -142,11 +142,9 @@ public record RunScreen(Terminal terminal, Run run) {
                     .flatMap(open -> CellGroup.of(open.cells()).stream())
                     .mapToInt(group -> group.cells().size())
                     .max();
-            if (repeats.isPresent() && MoreSeeds.canExtend(run.manifest()) && !PackedCells.areIn(run.directory())) {
-                String command = "glomers run --resume " + ShellWords.quoted(run.directory()) + " --repeats "
-                        + Math.max(MIN_ADVISED_REPEATS, 2 * repeats.getAsInt());
-                part.pasteable("More repeats may settle it: ", TestHints.forThisShell(command));
-            }
+            repeats.ifPresent(count -> MoreRepeats.command(run, Math.max(MIN_ADVISED_REPEATS, 2 * count))
+                    .ifPresent(command ->
+                            part.pasteable("More repeats may settle it: ", TestHints.forThisShell(command))));
         });
     }
 
@@ -286,6 +284,7 @@ public record RunScreen(Terminal terminal, Run run) {
                             alike.get(0).getValue()));
         }
         printLoad();
+        FateLines.print(terminal, run);
         printVerdict();
     }
 
@@ -402,7 +401,10 @@ public record RunScreen(Terminal terminal, Run run) {
             long count = count(cell -> cell.status() == status);
             text.append(count == 0 ? "" : "; " + count + " " + status.label().replace('-', ' '));
         }
-        return text + ".";
+        return ProgramFates.of(run)
+                        .failure()
+                        .map(failure -> Terminal.printable(failure) + " ")
+                        .orElse("") + text + ".";
     }
 
     private long count(Predicate<CellRecord> which) {

@@ -24,7 +24,7 @@ final class CaseAxes {
         if (by.equals(ReportChoice.CASE) && Axes.varies(cells, Axes.CASE)) {
             return List.of(Axes.CASE);
         }
-        return by.equals(Dimension.DESIGN) ? Axes.ofDesigns(cells) : List.of();
+        return by.equals(ReportChoice.DESIGN) ? Axes.ofDesigns(cells) : List.of();
     }
 
     /** The designs if there are several, and otherwise the axis with the most values. */

@@ -21,8 +21,6 @@ import java.util.Map;
  * @param labels the values as tables name them, such as {@code 5 nodes}
  */
 public record Dimension(List<String> parameters, List<String> values, List<String> labels, boolean isNumeric) {
-    /** The name for all parameters that choose the program, such as the case and the arguments. */
-    public static final String DESIGN = "design";
 
     public static Dimension of(List<CellRecord> cells, List<String> parameters) {
         List<CellRecord> sorted = new ArrayList<>(Axes.sorted(cells, parameters));
@@ -53,7 +51,7 @@ public record Dimension(List<String> parameters, List<String> values, List<Strin
     /** The name after {@code by}. */
     public String name() {
         if (parameters.size() > 1) {
-            return DESIGN;
+            return ReportChoice.DESIGN;
         }
         return parameters.contains(Axes.CASE) ? ReportChoice.CASE : SafeText.visible(parameters.get(0));
     }

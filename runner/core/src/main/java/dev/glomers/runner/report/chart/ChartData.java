@@ -18,7 +18,9 @@ import java.util.stream.Stream;
 public record ChartData(Map<String, List<PublishedRecord>> published, Map<String, CellReference> links) {
     public static ChartData of(Run run, Function<CellRecord, String> addresses) {
         Map<String, List<PublishedRecord>> published = new HashMap<>();
-        run.manifest().plan().forEach(planned -> published.put(planned.id(), planned.records()));
+        run.manifest()
+                .plan()
+                .forEach(planned -> published.put(planned.id(), run.manifest().comparableRecords(planned)));
         Map<String, CellReference> links = new HashMap<>();
         run.cells().forEach(cell -> links.put(cell.id(), new CellReference(addresses.apply(cell), links.size())));
         return new ChartData(published, links);

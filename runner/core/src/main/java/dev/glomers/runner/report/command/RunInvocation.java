@@ -1,5 +1,6 @@
 package dev.glomers.runner.report.command;
 
+import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.runner.archive.RunClock;
@@ -99,7 +100,22 @@ record RunInvocation(RunManifest manifest, Path directory) {
         }
         Stream.of("--fail-disturbed", "--quick").filter(argv::contains).forEach(options::add);
         options.addAll(repeated("--race-budget"));
+        options.addAll(testOptions());
         return options;
+    }
+
+    /** The flags with which {@code glomers run} has replaced options of the experiment. */
+    private List<String> testOptions() {
+        List<String> flags = new ArrayList<>();
+        for (TestOption option : TestOption.values()) {
+            String flag = "--" + option.label();
+            if (option.isSwitch()) {
+                manifest.argv().stream().filter(flag::equals).forEach(flags::add);
+            } else if (option != TestOption.NEMESIS_SCRIPT) {
+                flags.addAll(repeated(flag));
+            }
+        }
+        return manifest.argv().indexOf("run") == 0 ? flags : List.of();
     }
 
     /** The environment variables on which the cell's history depends. */

@@ -33,7 +33,7 @@ record MissingSeeds(String text, List<String> command) {
         }
         RunManifest base = run.base().manifest();
         RunManifest other = run.run().manifest();
-        if (!MoreSeeds.canExtend(base) || !MoreSeeds.canExtend(other)) {
+        if (!base.canGrow() || !other.canGrow()) {
             return NONE;
         }
         Optional<String> replaced = replacedFile(base, other);

@@ -2,8 +2,6 @@ package dev.glomers.runner.report.compare;
 
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.Run;
-import dev.glomers.runner.archive.RunInputs;
-import dev.glomers.runner.archive.RunManifest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -54,13 +52,6 @@ public final class MoreSeeds {
                 return report;
             }
         }
-    }
-
-    /** Whether the run records a command line that can add repeats to it. */
-    public static boolean canExtend(RunManifest run) {
-        return run.argv().indexOf("run") == 0
-                && run.shard() == null
-                && RunInputs.in(run.provenance()).isPresent();
     }
 
     /** The repeats of a group, without those that an interruption has left out. */

@@ -3,9 +3,11 @@ package dev.glomers.runner.report.index;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.HarnessKind;
 import dev.glomers.runner.archive.IfReadable;
+import dev.glomers.runner.archive.ProgramFates;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunSummary;
 import dev.glomers.runner.archive.RunTable;
+import dev.glomers.runner.report.format.SafeText;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -45,5 +47,13 @@ public record ListedRun(Path directory, String address, String link, RunTable ta
 
     public boolean isOnMaelstrom() {
         return HarnessKind.of(summary().harness()) == HarnessKind.MAELSTROM;
+    }
+
+    /** The sentence about a broken program, which fails the run whatever its tests say. */
+    public Optional<String> brokenProgram() {
+        return measurements()
+                .flatMap(run -> IfReadable.get(() -> ProgramFates.of(run)))
+                .flatMap(ProgramFates::failure)
+                .map(SafeText::visible);
     }
 }
