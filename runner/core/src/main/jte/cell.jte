@@ -22,7 +22,7 @@
 !{CellRecord cell = page.cell();}
 !{RunManifest manifest = page.run().manifest();}
 !{StatusMark mark = StatusMark.of(cell);}
-!{var charts = TimeSeriesPicture.of(page.detail().course());}
+!{var charts = TimeSeriesPicture.of(page.detail().courseInForce());}
 !{var drawings = CellFiles.drawings(Archive.cellFolder(page.run().directory(), page.cell().id()));}
 !{var plots = CellFiles.plots(Archive.cellFolder(page.run().directory(), page.cell().id()));}
 <!DOCTYPE html>
@@ -138,9 +138,13 @@ $unsafe{Chart.shapes()}
 @endfor
 </section>
 @endif
-@if(!page.detail().impacts().isEmpty())
+@if(!page.detail().impacts().isEmpty() || !cell.faultEffects().isEmpty())
 <section id="faults">
 <h2>Faults</h2>
+@for(var effect : cell.faultEffects())
+<p>${effect.sentence()}</p>
+@endfor
+@if(!page.detail().impacts().isEmpty())
 <div class="scroll" tabindex="0" role="region" aria-label="faults">
 <table class="plain">
 <thead><tr><th scope="col">fault</th><th scope="col">time</th>@if(page.knowsVictims())<th scope="col">nodes hit</th>@endif<th scope="col">connected majority</th><th scope="col">without service</th></tr></thead>
@@ -151,6 +155,7 @@ $unsafe{Chart.shapes()}
 </tbody>
 </table>
 </div>
+@endif
 </section>
 @endif
 

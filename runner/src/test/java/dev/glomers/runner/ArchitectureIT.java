@@ -86,8 +86,8 @@ final class ArchitectureIT {
             "offline",
             "check.{MemoryErrors,StoredHistory,StoredSpacetime}",
             "check.evidence.{BasisText,TestChecks,VerdictBasis}",
-            "explain.{ActiveFaults,Explanation,FailedOps,ProvingOps,ShownText,Signature}",
-            "nemesis.{FaultEffects,FaultHits}",
+            "explain.{ActiveFaults,Explanation,FailedOps,ProvingOps,ShownText,Signature,Timeouts}",
+            "nemesis.{FaultEffect,FaultEffects,FaultHits,TestedFaults}",
             "picture.SpacetimeScript",
             // Finding, keeping and examining a failure.
             "hunt..",
@@ -120,14 +120,15 @@ final class ArchitectureIT {
             "input.compat.DisguisedNodes",
             // The names and values of options, faults and workloads.
             "plan.{NetworkMode,OptionDomain,OptionType,StartDate,TestOption,Validity}",
-            "nemesis.{Fault,FaultReach,FaultScopes,FaultTiming,FaultTrait}",
+            "nemesis.{Fault,FaultReach,FaultScopes,FaultTiming,FaultTrait,Split}",
             "nemesis.{avoid.FaultPattern,avoid.FormerPatterns,coverage.InjectionCounts,point.ShortHash}",
             "sim.{DiskOptions,FaultModel,Latency}",
             "workload.{CheckScope,Topology,WorkloadOptions,Workloads}",
             // What a test has recorded.
             "nemesis.{FaultHits,NodeResults,avoid.Injection,coverage.PointLedger}",
             "nemesis.targeting.{FaultTarget,Grudge,Targets}",
-            "sim.{DiskEvent,FileCall,NetworkStats,NodeNames,PeerTraffic,QuotedOutput}",
+            "sim.{DiskEvent,FileCall,NetworkStats,NodeNames,PeerTraffic,QuotedOutput,Seconds}",
+            "nemesis.{FaultEffect,FaultEffects,FaultTraffic}",
             "picture.{Outage,SpacetimeScript}",
             "process.{LogTail,load.MachineLoad}",
             "process.nodelog",

@@ -3,8 +3,11 @@ package dev.glomers.bench.hunt;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.nemesis.FaultHits;
+import dev.glomers.bench.nemesis.FaultReach;
 import dev.glomers.bench.nemesis.FaultTiming;
 import dev.glomers.bench.nemesis.FaultTrait;
+import dev.glomers.bench.nemesis.Split;
+import dev.glomers.bench.nemesis.TestedFaults;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.Readiness;
@@ -14,6 +17,8 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.session.Session;
 import dev.glomers.bench.workload.WorkloadFactory;
 import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.picture.FaultInterval;
+import dev.glomers.checkers.text.UnitFormat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -26,8 +31,8 @@ import java.util.function.Function;
 import java.util.stream.LongStream;
 
 /**
- * Finds a seed with which each fault of a test hits a node. The nemesis draws its targets from the seed alone, so a test
- * without ops, which takes a millisecond, shows what each fault hits.
+ * Decides from the schedule of faults alone whether a seed is worth testing, so that the choice cannot depend on the nodes.
+ * A test without ops, which takes a millisecond, shows that schedule. {@code schedules.clj} in our patch does this for Maelstrom.
  */
 public final class FaultSeeds {
     /** The options that decide, together with the seed, whether the faults hit a node. */
@@ -38,16 +43,20 @@ public final class FaultSeeds {
             TestOption.NEMESIS_INTERVAL,
             TestOption.NEMESIS_WARMUP,
             TestOption.NEMESIS_TIMING,
+            TestOption.PARTITION_SHAPE,
             TestOption.FAULT_MODEL);
 
     private static final long LAST_RESTART_PERCENT = 80;
+
+    /** A fault should be in force for this share of the test, or for one interval if that is shorter. */
+    private static final double MIN_SHARE = 0.2;
 
     private FaultSeeds() {}
 
     /**
      * The first of these seeds with which each fault hits a node. Ignores faults that depend on the nodes, such as
-     * {@code membership}, and all of them if messages trigger them. Prefers a seed with which a killed node restarts
-     * before the time limit.
+     * {@code membership}, and all of them if messages trigger them. Prefers a seed with which each has a
+     * {@linkplain #hasFairChance fair chance}.
      *
      * @param values the value of each option of the test, or its default
      * @param seeds an endless stream
@@ -70,6 +79,7 @@ public final class FaultSeeds {
                 TestOption.TIME_LIMIT,
                 TestOption.NEMESIS_INTERVAL,
                 TestOption.NEMESIS_WARMUP,
+                TestOption.PARTITION_SHAPE,
                 TestOption.FAULT_MODEL)) {
             idleValues.put(option, values.apply(option));
         }
@@ -83,8 +93,10 @@ public final class FaultSeeds {
         for (PrimitiveIterator.OfLong each = seeds.limit(100).iterator(); each.hasNext(); ) {
             TestPlan plan = idle.withSeed(each.nextLong());
             History history = Session.run(plan, Optional.empty()).historyOrEmpty();
-            if (new FaultEffects(history).missed(faults, nodes).isEmpty()) {
-                if (!plan.killsNeedWork() || restartsInTime(history, plan)) {
+            if (new TestedFaults(FaultEffects.ofSchedule(history))
+                    .missed(faults, nodes)
+                    .isEmpty()) {
+                if (plan.faults().kinds().stream().allMatch(fault -> hasFairChance(fault, plan, history))) {
                     return OptionalLong.of(plan.seed());
                 }
                 firstHit = firstHit.isPresent() ? firstHit : OptionalLong.of(plan.seed());
@@ -92,6 +104,31 @@ public final class FaultSeeds {
         }
         // A workload with final reads also tests a kill that lasts until the time limit.
         return firstHit;
+    }
+
+    /** Whether the schedule gives a fault enough time to meet something. This reads only the ops of the nemesis. */
+    public static boolean hasFairChance(Fault fault, TestPlan plan, History history) {
+        FaultEffects schedule = FaultEffects.ofSchedule(history);
+        if (fault == Fault.KILL && plan.killsNeedWork()) {
+            return restartsInTime(history, plan);
+        }
+        boolean needsTraffic =
+                fault == Fault.PAUSE || fault.has(FaultTrait.PARTITIONS) || fault.reach() == FaultReach.MESSAGES;
+        if (!needsTraffic) {
+            return !schedule.periods(fault).isEmpty();
+        }
+        long limitNanos = Duration.ofSeconds(plan.timeLimitSeconds()).toNanos();
+        long nanos = schedule.periods(fault).stream()
+                // A ring can spare all links that a sparse topology uses.
+                .filter(period -> plan.faults().partitionShape().isPresent() || !isRing(period))
+                .mapToLong(period -> Math.min(limitNanos, period.stopNanos(limitNanos)) - period.startNanos())
+                .sum();
+        return UnitFormat.secondsOf(nanos)
+                >= Math.min(plan.faults().intervalSeconds(), MIN_SHARE * plan.timeLimitSeconds());
+    }
+
+    private static boolean isRing(FaultInterval period) {
+        return Split.of(period.start().invocation()).equals(Optional.of(Split.RING));
     }
 
     /** Whether a killed node comes back while clients still have time to use it. */

@@ -140,7 +140,7 @@ public final class PlanFlags {
                 default ->
                     plan.value(option).equals(option.defaultValue()) && !ofScenario.contains("--" + option.label());
             };
-            if (!isDefault) {
+            if (!isDefault && !(option.isOfPatch() && plan.faults().isEmpty())) {
                 // Maelstrom splits this list only at commas with white space on both sides.
                 String value = option == TestOption.CONSISTENCY_MODELS
                         ? String.join(" , ", plan.consistencyModels())

@@ -66,6 +66,7 @@ public record SavedPlan(
             TestOption.NEMESIS,
             TestOption.NEMESIS_INTERVAL,
             TestOption.NEMESIS_TIMING,
+            TestOption.PARTITION_SHAPE,
             TestOption.NEMESIS_WARMUP,
             TestOption.NEMESIS_BACKLOG,
             TestOption.NEMESIS_TARGETS,

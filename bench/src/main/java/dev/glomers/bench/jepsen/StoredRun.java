@@ -7,10 +7,13 @@ import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.explain.VerdictText;
 import dev.glomers.bench.explain.causes.UndoneTasks;
 import dev.glomers.bench.nemesis.FaultEffects;
+import dev.glomers.bench.nemesis.FaultTraffic;
+import dev.glomers.bench.nemesis.TestedFaults;
 import dev.glomers.bench.result.AssertionCoverage;
 import dev.glomers.bench.result.TestEvidence;
 import dev.glomers.bench.result.TestMetrics;
 import dev.glomers.bench.result.TestResult;
+import dev.glomers.bench.support.store.NetJournal;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnException;
@@ -172,7 +175,9 @@ public final class StoredRun {
         Map<?, ?> checked = results.entries();
         if (StoredEvidence.haveCheckersPassed(results)) {
             evidence.explanation().ifPresent(observed::add);
-            observed.addAll(missedFaults(results, directory));
+            if (!evidence.lacksRecovery()) {
+                observed.addAll(missedFaults(results, directory));
+            }
         } else if (!results.valid().orElse(false)) {
             Optional<String> missingTool = MissingTools.describe(results);
             if (missingTool.isPresent()) {
@@ -205,21 +210,38 @@ public final class StoredRun {
         if (scene.isEmpty()) {
             return List.of();
         }
-        FaultEffects effects = new FaultEffects(scene.get().history());
-        List<FaultEffects.Missed> missed = context.missedFaults().apply(effects);
+        FaultEffects effects = new FaultEffects(scene.get(), traffic(results, directory, scene.get()));
+        List<TestedFaults.Missed> missed = context.missedFaults().apply(effects);
         // The bench names its faults in its results. A scenario replaces them by its own.
         if (isOfBench(results) && Files.notExists(directory.resolve("scenario.txt"))) {
             List<String> faults = results.map("bench").items("nemesis").stream()
                     .map(EdnMap::name)
                     .toList();
-            FaultEffects tested = results.map("bench").has("kills-need-work")
-                    ? effects.withoutIdleKills(scene.get().clients())
-                    : effects;
+            TestedFaults tested = results.map("bench").has("kills-need-work")
+                    ? new TestedFaults(effects).withoutIdleKills(scene.get().clients())
+                    : new TestedFaults(effects);
             missed = tested.missed(faults, scene.get().nodes().size());
         }
         return missed.stream()
                 .map(fault -> Explanation.ofMissedFault(fault.name(), fault.text()))
                 .toList();
+    }
+
+    /** The totals of a Maelstrom without our patch include its services, so only its journal tells what nodes exchanged. */
+    private static FaultTraffic traffic(EdnMap results, Path directory, Scene scene) {
+        FaultTraffic counted = FaultTraffic.in(results.entries());
+        if (results.map("net").has("faults")
+                || counted.equals(FaultTraffic.UNKNOWN)
+                || scene.faultIntervals().isEmpty()) {
+            return counted;
+        }
+        long betweenNodes = NetJournal.events(directory).stream()
+                .filter(NetJournal.Event::isSend)
+                .map(NetJournal.Event::what)
+                .filter(sent ->
+                        !sent.src().equals(sent.dest()) && scene.nodes().containsAll(List.of(sent.src(), sent.dest())))
+                .count();
+        return new FaultTraffic(counted.hits(), betweenNodes);
     }
 
     /** What the messages show about the first anomaly, and what happened to its value. */

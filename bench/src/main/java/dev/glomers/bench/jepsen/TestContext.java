@@ -1,6 +1,7 @@
 package dev.glomers.bench.jepsen;
 
 import dev.glomers.bench.nemesis.FaultEffects;
+import dev.glomers.bench.nemesis.TestedFaults;
 import dev.glomers.bench.process.load.MachineLoad;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,14 +14,14 @@ import java.util.function.Function;
  * @param executable the nodes' program on this machine, if it is known and is not one of ours
  * @param isOurs whether the nodes are our programs, which are known to flush their messages
  * @param conditions the load of the machine during the test, if it was measured
- * @param missedFaults finds the requested faults that never affected a node
+ * @param missedFaults finds the requested faults that were not tested
  * @param hasLimits whether the cell has limits, so that it matters what the test spent its messages and time on
  */
 public record TestContext(
         Optional<Path> executable,
         boolean isOurs,
         Optional<MachineLoad> conditions,
-        Function<FaultEffects, List<FaultEffects.Missed>> missedFaults,
+        Function<FaultEffects, List<TestedFaults.Missed>> missedFaults,
         boolean hasLimits) {
     public static final TestContext NONE =
             new TestContext(Optional.empty(), false, Optional.empty(), effects -> List.of(), false);

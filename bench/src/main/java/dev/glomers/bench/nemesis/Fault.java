@@ -11,11 +11,13 @@ import static dev.glomers.bench.nemesis.FaultTrait.CUTS_POWER;
 import static dev.glomers.bench.nemesis.FaultTrait.DEPENDS_ON_NODES;
 import static dev.glomers.bench.nemesis.FaultTrait.ENDS_BY_NODE;
 import static dev.glomers.bench.nemesis.FaultTrait.IN_MAELSTROM;
+import static dev.glomers.bench.nemesis.FaultTrait.MOMENTARY;
 import static dev.glomers.bench.nemesis.FaultTrait.NEEDS_MACHINE;
 import static dev.glomers.bench.nemesis.FaultTrait.PARTITIONS;
 import static dev.glomers.bench.nemesis.FaultTrait.RESTARTS_NODES;
 import static dev.glomers.bench.nemesis.FaultTrait.TAKES_NODES_DOWN;
 
+import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.picture.FaultKind;
 import java.util.Arrays;
 import java.util.List;
@@ -37,7 +39,7 @@ public enum Fault {
     DUPLICATE("duplicated message", MESSAGES, IN_MAELSTROM),
     LOSS("lost message", MESSAGES, IN_MAELSTROM),
     SLOW("delayed message", MESSAGES, IN_MAELSTROM),
-    RESET("connection reset", LINKS, DEPENDS_ON_NODES),
+    RESET("connection reset", LINKS, DEPENDS_ON_NODES, MOMENTARY),
     PAUSE("pause", NODES, ENDS_BY_NODE, IN_MAELSTROM),
     KILL("kill", NODES, TAKES_NODES_DOWN, RESTARTS_NODES, ENDS_BY_NODE, CAN_SPARE_NODES, IN_MAELSTROM),
     POWER_FAILURE(
@@ -56,7 +58,7 @@ public enum Fault {
     BIT_FLIP("flipped bit", NODES, RESTARTS_NODES, NEEDS_MACHINE, AFFECTS_STORAGE, CORRUPTS_FILES),
     TRUNCATION("truncated file", NODES, RESTARTS_NODES, NEEDS_MACHINE, AFFECTS_STORAGE, CORRUPTS_FILES),
     MEMBERSHIP("membership change", MEMBERS, DEPENDS_ON_NODES),
-    ROLLING_RESTART("rolling restart", NODES);
+    ROLLING_RESTART("rolling restart", NODES, MOMENTARY);
 
     private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');
     private final String start = "start-" + label;
@@ -129,10 +131,25 @@ public enum Fault {
         return Arrays.stream(values()).filter(fault -> fault.begins().equals(f)).findFirst();
     }
 
+    /** Whether its victims neither read nor answer anything while it lasts. */
+    public boolean haltsNodes() {
+        return this == PAUSE || has(TAKES_NODES_DOWN);
+    }
+
+    /** Whether a history has a fault after which a correct system may stop serving: an error of a disk, or a loss of members. */
+    public static boolean mayNeedOperator(History history) {
+        return history.nemesisOps().stream()
+                .flatMap(op -> begunBy(op.f()).stream())
+                .anyMatch(fault -> fault == MEMBERSHIP || fault != POWER_FAILURE && fault.has(AFFECTS_STORAGE));
+    }
+
+    FaultKind kind() {
+        return new FaultKind(
+                label, begins(), ends(), has(CUTS_POWER), completion -> FaultHits.isInForce(this, completion));
+    }
+
     public static List<FaultKind> kinds() {
-        return Arrays.stream(values())
-                .map(fault -> new FaultKind(fault.label(), fault.begins(), fault.ends(), fault.has(CUTS_POWER)))
-                .toList();
+        return Arrays.stream(values()).map(Fault::kind).toList();
     }
 
     public static List<String> labels() {

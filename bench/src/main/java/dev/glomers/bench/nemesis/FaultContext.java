@@ -27,6 +27,7 @@ public final class FaultContext {
     private final Seed seed;
     private FaultFilter filter = FaultFilter.NONE;
     private double firstKillSeconds;
+    private Optional<Split> partitionShape = Optional.empty();
 
     private final Map<String, DiskEvent> unreportedCorruptions = new TreeMap<>();
 
@@ -62,6 +63,15 @@ public final class FaultContext {
 
     double firstKillSeconds() {
         return firstKillSeconds;
+    }
+
+    /** Gives each scheduled partition this shape, in place of a drawn one. */
+    public void shapePartitions(Split shape) {
+        partitionShape = Optional.of(shape);
+    }
+
+    Optional<Split> partitionShape() {
+        return partitionShape;
     }
 
     public void setFilter(FaultFilter other) {

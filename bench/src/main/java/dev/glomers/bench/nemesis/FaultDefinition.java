@@ -3,14 +3,12 @@ package dev.glomers.bench.nemesis;
 import dev.glomers.bench.nemesis.FaultParameters.Parameter;
 import dev.glomers.bench.nemesis.targeting.Targets;
 import dev.glomers.bench.sim.DiskEvent;
-import dev.glomers.bench.sim.NetworkStats;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.text.Sentences;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,9 +85,13 @@ public interface FaultDefinition {
                 : FaultParameters.of(value).problem(f, parameters());
     }
 
-    /** How many messages the fault has affected. Empty if it is no fault of the network. */
-    default OptionalLong countMessages(NetworkStats network) {
-        return OptionalLong.empty();
+    /**
+     * The value that takes the place of a drawn one in a {@link RegularSchedule}, so that each seed gives the same dose.
+     *
+     * @param turn how often the fault has begun before
+     */
+    default @Nullable Object regularValue(@Nullable Object drawn, int turn, FaultContext test) {
+        return FaultParameters.of(drawn).valueFor(Targets.ONE);
     }
 
     /** Why the fault had no effect, given the completions of the ops that began it. Empty if it may be mere chance. */

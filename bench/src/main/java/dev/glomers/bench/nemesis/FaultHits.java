@@ -30,6 +30,16 @@ public final class FaultHits {
         return op.f().equals(fault.begins()) && isHit(fault, op) ? 1 : 0;
     }
 
+    /** False if the completion shows that the fault has hit nothing. Other Jepsen tests record results in other forms. */
+    static boolean isInForce(Fault fault, Op completion) {
+        Object tag = Edn.at(completion.value(), 0);
+        if (ISOLATED.equals(tag) || SHAPED.equals(tag)) {
+            return isHit(fault, completion);
+        }
+        return !(completion.value() instanceof Map<?, ?> byNode
+                && byNode.values().stream().allMatch(NodeResults::isUntouched));
+    }
+
     /** The nodes that a completed op of the nemesis has affected. Empty for a partition, whose targets are links. */
     public static List<String> nodesHit(Fault fault, Op completion) {
         if (!(completion.value() instanceof Map<?, ?> results)) {

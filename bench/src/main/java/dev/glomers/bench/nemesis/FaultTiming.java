@@ -10,7 +10,14 @@ public enum FaultTiming {
     /** In short sequences that follow the state of the test. */
     EPISODES,
     /** As a crash storm: many crashes in quick succession, each followed at once by a restart. */
-    STORM;
+    STORM,
+    /** At the same times and with the same strength for each seed, which only chooses the victims. */
+    REGULAR;
+
+    /** Whether the times and targets follow from the seed alone, whatever the nodes do. Not part of the stable API. */
+    public boolean isScheduled() {
+        return this == CLOCK || this == REGULAR;
+    }
 
     /** Whether the nemesis watches the ops, steers the clients, and aims at injection points. Not part of the stable API. */
     public boolean followsTest() {

@@ -24,6 +24,8 @@ public enum FaultTrait {
     CAN_SPARE_NODES,
     /** Whether it has an effect depends on what the nodes do or support, and not only on the seed. */
     DEPENDS_ON_NODES,
+    /** It is over when the op that begins it is complete. */
+    MOMENTARY,
     /** Maelstrom 0.2.4 has it, by itself or through our patch in {@code docker/maelstrom-patch}. */
     IN_MAELSTROM
 }

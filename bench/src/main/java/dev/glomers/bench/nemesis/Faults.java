@@ -48,6 +48,15 @@ public record Faults(Generator generator, Generator finalGenerator, Map<String, 
         return compose(parts, test.seed().fork("any"));
     }
 
+    /** Creates these faults so that they take turns, in the order of their constants. */
+    public static Faults createRegular(Collection<Fault> chosen, FaultContext test, RegularSchedule schedule) {
+        List<Faults> parts = new ArrayList<>();
+        for (Fault fault : new TreeSet<>(chosen)) {
+            parts.add(schedule.apply(fault, parts.size(), create(List.of(fault), test), test));
+        }
+        return compose(parts, test.seed().fork("any"));
+    }
+
     /**
      * Begins a fault, and ends it as soon as that op is complete. The end does nothing.
      *

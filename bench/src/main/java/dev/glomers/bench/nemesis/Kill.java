@@ -1,6 +1,7 @@
 package dev.glomers.bench.nemesis;
 
 import dev.glomers.bench.nemesis.FaultParameters.Parameter;
+import dev.glomers.bench.nemesis.targeting.Targets;
 import dev.glomers.bench.sim.DiskMoment;
 import dev.glomers.bench.sim.FaultModel;
 import dev.glomers.bench.sim.NodeDisk;
@@ -61,6 +62,12 @@ public final class Kill implements NodeFault {
         return candidates(fault, test).stream()
                 .flatMap(id -> test.node(id).disk().stream())
                 .anyMatch(NodeDisk::changesFiles);
+    }
+
+    /** A kill that waited for a change of a file would come at another time in each design. */
+    @Override
+    public Object regularValue(@Nullable Object drawn, int turn, FaultContext test) {
+        return Targets.ONE;
     }
 
     /** A third of the kills are not aimed, because the moments that the schedule chooses find bugs of protocols. */

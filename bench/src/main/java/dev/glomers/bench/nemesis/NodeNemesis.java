@@ -107,7 +107,11 @@ record NodeNemesis(Fault fault, NodeFault definition, FaultContext test, Targets
                 events.addAll(takeDiskEvents(id, true));
             } else {
                 Consumer<List<DiskEvent>> noteDamage = test.filter().begins(fault, id, amended);
-                results.put(id, definition.begin(test, id, amended, damage.fork(id)));
+                Keyword result = definition.begin(test, id, amended, damage.fork(id));
+                results.put(id, result);
+                if (result.equals(NodeResults.KILLED) || result.equals(NodeResults.PAUSED)) {
+                    test.network().noteHalted(id, fault.label());
+                }
                 List<DiskEvent> ofNode = takeDiskEvents(id, false);
                 noteDamage.accept(ofNode);
                 events.addAll(ofNode);

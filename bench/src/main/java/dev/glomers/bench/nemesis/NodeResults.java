@@ -5,6 +5,7 @@ import dev.glomers.checkers.history.Op;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The results of a fault for each node, which are the value {@code {node result}} of its completed op. */
 final class NodeResults {
@@ -33,6 +34,10 @@ final class NodeResults {
     static boolean isUpAfter(Op op, String node) {
         return op.value() instanceof Map<?, ?> byNode
                 && (STARTED.equals(byNode.get(node)) || ALREADY_RUNNING.equals(byNode.get(node)));
+    }
+
+    static boolean isUntouched(@Nullable Object result) {
+        return SPARED.equals(result) || NOT_RUNNING.equals(result) || NOT_SUPPORTED.equals(result);
     }
 
     static boolean anyIs(List<Op> completions, Keyword result) {

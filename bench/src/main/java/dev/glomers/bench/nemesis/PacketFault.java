@@ -7,7 +7,6 @@ import static dev.glomers.bench.nemesis.MessageFault.slow;
 import dev.glomers.bench.nemesis.Faults.Nemesis;
 import dev.glomers.bench.nemesis.targeting.Targets;
 import dev.glomers.bench.sim.Network;
-import dev.glomers.bench.sim.NetworkStats;
 import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.checkers.edn.Edn;
@@ -16,9 +15,7 @@ import dev.glomers.checkers.history.Op;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
-import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -31,19 +28,15 @@ import org.jspecify.annotations.Nullable;
  * {@code [:reliable ["n3"]]}.
  */
 final class PacketFault implements FaultDefinition {
-    static final PacketFault DUPLICATE =
-            new PacketFault(NetworkStats::duplicated, duplicate(10), duplicate(20), duplicate(50));
-    static final PacketFault LOSS = new PacketFault(NetworkStats::lost, loss(10), loss(20), loss(50));
+    static final PacketFault DUPLICATE = new PacketFault(duplicate(10), duplicate(20), duplicate(50));
+    static final PacketFault LOSS = new PacketFault(loss(10), loss(20), loss(50));
 
     /** The first value is Jepsen's default. A second is more than the timeouts of most programs. */
-    static final PacketFault SLOW =
-            new PacketFault(NetworkStats::delayed, slow(50, 10), slow(200, 40), slow(1000, 200));
+    static final PacketFault SLOW = new PacketFault(slow(50, 10), slow(200, 40), slow(1000, 200));
 
-    private final ToLongFunction<NetworkStats> affected;
     private final List<MessageFault> behaviours;
 
-    private PacketFault(ToLongFunction<NetworkStats> affected, MessageFault... behaviours) {
-        this.affected = affected;
+    private PacketFault(MessageFault... behaviours) {
         this.behaviours = List.of(behaviours);
     }
 
@@ -76,9 +69,10 @@ final class PacketFault implements FaultDefinition {
                         behaviours.get(aim.random().nextInt(behaviours.size())).edn()));
     }
 
+    /** The strongest form, at one node. */
     @Override
-    public OptionalLong countMessages(NetworkStats network) {
-        return OptionalLong.of(affected.applyAsLong(network));
+    public Object regularValue(@Nullable Object drawn, int turn, FaultContext test) {
+        return List.of(Targets.ONE, behaviours.get(behaviours.size() - 1).edn());
     }
 
     /** The state of the fault in one test. */

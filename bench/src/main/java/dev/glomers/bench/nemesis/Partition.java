@@ -5,14 +5,12 @@ import dev.glomers.bench.nemesis.targeting.Grudge;
 import dev.glomers.bench.nemesis.targeting.Targets;
 import dev.glomers.bench.sim.FaultModel;
 import dev.glomers.bench.sim.Network.Blockade;
-import dev.glomers.bench.sim.NetworkStats;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -45,7 +43,7 @@ record Partition(boolean isOneWay) implements FaultDefinition {
     private static final List<Split> OF_SERVICES =
             List.of(Split.ONE, Split.MINORITY_THIRD, Split.HALVES, Split.RING, Split.ALL);
 
-    /** Maelstrom lacks these two shapes, so only episodes and scenarios use them. */
+    /** Maelstrom lacks these two shapes, so the clock never draws them. */
     private static final Keyword LINK = Split.LINK.keyword();
 
     private static final Keyword BRIDGE = Split.BRIDGE.keyword();
@@ -75,13 +73,24 @@ record Partition(boolean isOneWay) implements FaultDefinition {
                 test.victims().isLimited(fault) && test.faultModel().isAtLeast(FaultModel.V4)
                         ? VictimGroup.allOf(test.victims(), fault)
                         : List.of();
-        Cuts cuts = new Cuts(fault, test.network().addBlockade(), test.victims(), groups, seed.fork("grudge").stream());
+        Cuts cuts = new Cuts(
+                fault, test.network().addBlockade(fault.label()), test.victims(), groups, seed.fork("grudge").stream());
         return Faults.alternating(
                 fault,
                 test.intervalSeconds(),
                 seed,
-                each -> groups.isEmpty() ? draw(each) : drawFor(groups, each),
+                each -> chosenShape(test).orElseGet(() -> groups.isEmpty() ? draw(each) : drawFor(groups, each)),
                 cuts);
+    }
+
+    private Optional<Object> chosenShape(FaultContext test) {
+        return isOneWay ? Optional.empty() : test.partitionShape().map(Split::keyword);
+    }
+
+    /** Cuts off one node, unless the user has chosen a shape. A one-way partition changes its direction each time. */
+    @Override
+    public Object regularValue(@Nullable Object drawn, int turn, FaultContext test) {
+        return chosenShape(test).orElseGet(() -> value(Split.ONE.keyword(), turn % 2 == 0));
     }
 
     private Object draw(Seed seed) {
@@ -140,11 +149,6 @@ record Partition(boolean isOneWay) implements FaultDefinition {
             part = List.of();
         }
         return AimedOp.of(fault, value(shape, dropsInbound), grudge, part);
-    }
-
-    @Override
-    public OptionalLong countMessages(NetworkStats network) {
-        return OptionalLong.of(network.dropped());
     }
 
     /** Whether the part does not receive messages of the others. If false, the others don't receive its messages. */

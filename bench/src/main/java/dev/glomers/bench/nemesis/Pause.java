@@ -28,6 +28,9 @@ final class Pause implements NodeFault {
         }
         try {
             node.setPaused(isPaused);
+            if (!isPaused) {
+                test.network().noteResumed(id);
+            }
             return isPaused ? NodeResults.PAUSED : Keyword.of("resumed");
         } catch (TestNode.NodeFailure e) {
             test.cluster().warn(id, String.valueOf(e.getMessage()));

@@ -7,11 +7,13 @@ import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultScopes;
 import dev.glomers.bench.nemesis.FaultTiming;
 import dev.glomers.bench.nemesis.FaultTrait;
+import dev.glomers.bench.nemesis.Split;
 import dev.glomers.bench.nemesis.avoid.FaultPattern;
 import dev.glomers.bench.nemesis.coverage.InjectionCounts;
 import dev.glomers.bench.scenario.FaultScript;
 import dev.glomers.bench.sim.DiskOptions;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 
 /**
@@ -19,6 +21,7 @@ import java.util.OptionalDouble;
  *
  * @param kinds the kinds of faults, in the order in which the user named them
  * @param intervalSeconds the mean time between the beginning and the end of a fault, and until it begins again
+ * @param partitionShape empty if the nemesis chooses it
  * @param backlog how many messages wait for a killed node, and are delivered after its restart
  * @param disk describes the disks that the faults affect
  * @param scopes keeps faults to some roles or links
@@ -33,6 +36,7 @@ public record FaultPlan(
         List<Fault> kinds,
         double intervalSeconds,
         FaultTiming timing,
+        Optional<Split> partitionShape,
         int backlog,
         DiskOptions disk,
         FaultScopes scopes,

@@ -3,6 +3,7 @@ package dev.glomers.bench.plan;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultScopes;
 import dev.glomers.bench.nemesis.FaultTiming;
+import dev.glomers.bench.nemesis.Split;
 import dev.glomers.bench.nemesis.avoid.FaultPattern;
 import dev.glomers.bench.nemesis.coverage.InjectionCounts;
 import dev.glomers.bench.plan.TestSettings.Checking;
@@ -43,6 +44,9 @@ record OptionValues(Map<TestOption, String> texts) {
                 kinds,
                 decimal(TestOption.NEMESIS_INTERVAL),
                 constant(FaultTiming.class, TestOption.NEMESIS_TIMING),
+                text(TestOption.PARTITION_SHAPE).isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(constant(Split.class, TestOption.PARTITION_SHAPE)),
                 whole(TestOption.NEMESIS_BACKLOG),
                 new DiskOptions(
                         constant(DiskOptions.FileSystem.class, TestOption.FILE_SYSTEM),
@@ -163,6 +167,8 @@ record OptionValues(Map<TestOption, String> texts) {
             case NEMESIS -> String.join(",", faults.labels());
             case NEMESIS_INTERVAL -> shortest(faults.intervalSeconds());
             case NEMESIS_TIMING -> label(faults.timing());
+            case PARTITION_SHAPE ->
+                faults.partitionShape().map(OptionValues::label).orElse("");
             case NEMESIS_WARMUP -> textOf(faults.warmup());
             case NEMESIS_BACKLOG -> String.valueOf(faults.backlog());
             case NEMESIS_TARGETS -> faults.scopes().toString();

@@ -15,6 +15,7 @@ import static dev.glomers.bench.plan.OptionType.whole;
 
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultTiming;
+import dev.glomers.bench.nemesis.Split;
 import dev.glomers.bench.plan.OptionType.Unit;
 import dev.glomers.bench.sim.DiskOptions;
 import dev.glomers.bench.sim.FaultModel;
@@ -32,6 +33,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The options of a test that the command line and experiments have in common, each defined here and nowhere else.
@@ -55,6 +57,7 @@ public enum TestOption {
     NEMESIS(someOf(Fault.labels(), "none", value -> ""), ""),
     NEMESIS_INTERVAL(decimal(Unit.SECONDS, false, ANY), "10"),
     NEMESIS_TIMING(choice(FaultTiming.values()), "clock"),
+    PARTITION_SHAPE(choice(Split.ONE, Split.HALVES, Split.RING, Split.BRIDGE, Split.LINK), ""),
     NEMESIS_WARMUP(decimal(Unit.SECONDS, true, ANY), ""),
     NEMESIS_BACKLOG(whole(Unit.NONE, true, 1_000_000), "0"),
     NEMESIS_TARGETS(SCOPES, ""),
@@ -92,6 +95,7 @@ public enum TestOption {
     LOG_NET_RECV(SWITCH, "false");
 
     private static final Map<String, String> HELP = WordTable.read(TestOption.class, "options.txt");
+    private static final List<TestOption> OF_PATCH = List.of(NEMESIS_TIMING, PARTITION_SHAPE);
     private static final List<String> DISTRIBUTIONS_OF_MAELSTROM = List.of("constant", "uniform", "exponential");
 
     private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -141,6 +145,7 @@ public enum TestOption {
                     NEMESIS,
                     NEMESIS_INTERVAL,
                     NEMESIS_TIMING,
+                    PARTITION_SHAPE,
                     NEMESIS_WARMUP,
                     NEMESIS_SCRIPT,
                     NEMESIS_LEDGER,
@@ -187,17 +192,23 @@ public enum TestOption {
     }
 
     /**
-     * Whether a Maelstrom has the option and accepts this value. For partitions, which all versions have, nobody asks
-     * for its faults.
+     * Whether a Maelstrom has the option and accepts this value.
+     *
+     * @param features see {@link #featuresOfPatchedMaelstrom}. Nobody asks for them if all versions have the value
      */
-    public boolean isInMaelstrom(String value, Supplier<List<String>> faults) {
+    public boolean isInMaelstrom(String value, Supplier<List<String>> features) {
         return switch (this) {
             case LATENCY_DIST -> DISTRIBUTIONS_OF_MAELSTROM.contains(value);
             case NEMESIS -> {
                 List<String> wanted = names(type.normal().apply(value));
                 yield List.of(Fault.PARTITION.label()).containsAll(wanted)
-                        || faults.get().containsAll(wanted);
+                        || features.get().containsAll(wanted);
             }
+            case NEMESIS_TIMING ->
+                value.equals(defaultValue)
+                        || value.equals(FaultTiming.REGULAR.label())
+                                && features.get().contains(label);
+            case PARTITION_SHAPE -> features.get().contains(label);
             case NODE_COUNT,
                     CONCURRENCY,
                     RATE,
@@ -215,6 +226,18 @@ public enum TestOption {
                     LOG_NET_RECV -> true;
             default -> false;
         };
+    }
+
+    /** The names of the faults that Maelstrom has with our patch, and those of the options that the patch adds. */
+    public static List<String> featuresOfPatchedMaelstrom() {
+        return Stream.concat(
+                        Fault.labelsOfMaelstrom().stream(), OF_PATCH.stream().map(TestOption::label))
+                .toList();
+    }
+
+    /** Whether only our patch gives Maelstrom this option. A test without faults does not need it. */
+    public boolean isOfPatch() {
+        return OF_PATCH.contains(this);
     }
 
     /** The names in the value of an option that {@linkplain #isList takes several}. */

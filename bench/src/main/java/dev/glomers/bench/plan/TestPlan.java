@@ -4,6 +4,7 @@ import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.nemesis.FaultScopes;
 import dev.glomers.bench.nemesis.FaultTiming;
+import dev.glomers.bench.nemesis.TestedFaults;
 import dev.glomers.bench.nemesis.Victims;
 import dev.glomers.bench.sim.FaultModel;
 import dev.glomers.bench.sim.Latency;
@@ -336,9 +337,10 @@ public record TestPlan(
                 && !workload.sendsPairs();
     }
 
-    /** Those effects in a history of this test that a valid verdict can rest on. */
-    public FaultEffects tested(FaultEffects effects) {
-        return killsNeedWork() ? effects.withoutIdleKills(clients()) : effects;
+    /** The faults of this test that a valid verdict can rest on. */
+    public TestedFaults tested(FaultEffects effects) {
+        TestedFaults tested = new TestedFaults(effects);
+        return killsNeedWork() ? tested.withoutIdleKills(clients()) : tested;
     }
 
     /** The options whose defaults change between releases. A saved test states them even if it has the defaults. */

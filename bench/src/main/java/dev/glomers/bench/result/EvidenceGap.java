@@ -16,7 +16,7 @@ public record EvidenceGap(Kind kind, String sentence) {
         SILENT_NODES,
         /** The workload has final reads, and none succeeded. */
         NO_FINAL_READ,
-        /** The system still served no request long after all faults had ended. */
+        /** The system, or one of its nodes, still served no request long after all faults had ended. */
         NO_RECOVERY,
         /** Some nodes were muted for a line that is not a valid message. */
         MUTED_NODES;

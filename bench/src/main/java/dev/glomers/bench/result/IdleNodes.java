@@ -48,13 +48,10 @@ public final class IdleNodes {
     IdleNodes(Scene scene, NodeActivity activity) {
         this.scene = scene;
         this.activity = activity;
-        for (Operation request : scene.clientOperations()) {
-            // The client of kafka completes these two ops without a request.
-            if (!List.of("crash", "assign").contains(request.invocation().f())) {
-                scene.node(request.invocation().process())
-                        .ifPresent(node -> requests.computeIfAbsent(node, first -> new ArrayList<>())
-                                .add(request));
-            }
+        for (Operation request : scene.requests()) {
+            scene.node(request.invocation().process())
+                    .ifPresent(node -> requests.computeIfAbsent(node, first -> new ArrayList<>())
+                            .add(request));
         }
         requests.keySet().removeAll(activity.muted());
         requests.values().removeIf(all -> all.stream().anyMatch(IdleNodes::wasServed));

@@ -35,6 +35,11 @@ public record TestEvidence(List<EvidenceGap> gaps, List<String> muted, boolean a
         List<EvidenceGap> gaps = new ArrayList<>();
         idle.gap().ifPresent(gaps::add);
         FinalReads.gap(scene).ifPresent(gaps::add);
+        // Servers may need minutes to recover, for which the simulator sends them further requests.
+        boolean judgesRecovery =
+                gaps.isEmpty() && !areServers && activity.muted().isEmpty();
+        DeadNodes dead = new DeadNodes(scene, judgesRecovery ? scene.nodes() : List.of());
+        dead.gap().ifPresent(gaps::add);
         int muted = activity.withBadLines().size();
         if (muted > 0) {
             String total = scene.nodes().size() < muted
@@ -45,11 +50,21 @@ public record TestEvidence(List<EvidenceGap> gaps, List<String> muted, boolean a
             gaps.add(new EvidenceGap(EvidenceGap.Kind.MUTED_NODES, sentence));
         }
         return new TestEvidence(
-                gaps, activity.muted(), areServers, idle.warning().stream().toList());
+                gaps,
+                activity.muted(),
+                areServers,
+                idle.warning().or(dead::warning).stream().toList());
     }
 
+    /** Adds a gap, which replaces any other of its kind. */
     public TestEvidence with(EvidenceGap gap) {
-        return new TestEvidence(Stream.concat(gaps.stream(), Stream.of(gap)).toList(), muted, areServers, warnings);
+        Stream<EvidenceGap> others = gaps.stream().filter(other -> other.kind() != gap.kind());
+        return new TestEvidence(Stream.concat(others, Stream.of(gap)).toList(), muted, areServers, warnings);
+    }
+
+    /** Whether a node or the system stayed down. The fault that caused that must not be called untested. */
+    public boolean lacksRecovery() {
+        return gaps.stream().anyMatch(gap -> gap.kind() == EvidenceGap.Kind.NO_RECOVERY);
     }
 
     /** Why a test in which the checkers found no error is not valid. Empty if it has no gaps. */

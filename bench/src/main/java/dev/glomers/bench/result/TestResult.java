@@ -10,6 +10,8 @@ import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.explain.Explanation.Kind;
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.explain.VerdictText;
+import dev.glomers.bench.nemesis.FaultEffects;
+import dev.glomers.bench.nemesis.FaultTraffic;
 import dev.glomers.bench.session.Status;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.AnomalyKind;
@@ -29,6 +31,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -104,7 +107,7 @@ public record TestResult(
         return status() == Status.VALID;
     }
 
-    /** Whether the test is valid, or would be valid if all requested faults had affected a node. */
+    /** Whether the test is valid, or would be valid if all requested faults had been tested. */
     public boolean hasFoundNothing() {
         return validity() == Validity.VALID && observed.stream().allMatch(each -> each.kind() == Kind.MISSED_FAULT);
     }
@@ -277,6 +280,13 @@ public record TestResult(
     /** The history, which has no operations if the test ended before its last one. */
     public History historyOrEmpty() {
         return history().orElse(new History(List.of()));
+    }
+
+    /** What the faults did. Only a test with a verdict has the counts of messages. */
+    public FaultEffects faultEffects() {
+        FaultTraffic traffic = FaultTraffic.in(verdict.map(Verdict::results).orElse(Map.of()));
+        return scene.map(known -> new FaultEffects(known, traffic))
+                .orElseGet(() -> FaultEffects.ofSchedule(historyOrEmpty()));
     }
 
     /** The errors with the operations that show them, for pictures, the debugger and the shrinker. The clearest is first. */

@@ -2,7 +2,6 @@ package dev.glomers.bench.session;
 
 import dev.glomers.bench.explain.Timeouts;
 import dev.glomers.bench.nemesis.Fault;
-import dev.glomers.bench.nemesis.FaultTrait;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
@@ -43,10 +42,7 @@ final class DownRequests {
 
     /** The last invocation of each such request. */
     List<Op> invocations() {
-        if (faults.isEmpty()
-                || history.nemesisOps().stream()
-                        .flatMap(op -> Fault.begunBy(op.f()).stream())
-                        .anyMatch(DownRequests::mayNeedOperator)) {
+        if (faults.isEmpty() || Fault.mayNeedOperator(history)) {
             return List.of();
         }
         Map<String, List<Operation>> byRequest = ops.stream()
@@ -62,11 +58,6 @@ final class DownRequests {
     /** Whether no request of any kind was served at the end, in a test without final reads to say so. */
     boolean areAll() {
         return !faults.isEmpty() && endInOutage(ops) && history.clientOps().noneMatch(Op::isFinal);
-    }
-
-    /** A correct system may stop serving after an error of its disk, or after it has lost members. */
-    private static boolean mayNeedOperator(Fault fault) {
-        return fault == Fault.MEMBERSHIP || fault != Fault.POWER_FAILURE && fault.has(FaultTrait.AFFECTS_STORAGE);
     }
 
     private boolean endInOutage(List<Operation> attempts) {

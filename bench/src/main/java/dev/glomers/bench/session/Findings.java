@@ -6,7 +6,8 @@ import dev.glomers.bench.explain.SilentNodes;
 import dev.glomers.bench.explain.UnknownVerdict;
 import dev.glomers.bench.explain.causes.UndoneTasks;
 import dev.glomers.bench.nemesis.FaultEffects;
-import dev.glomers.bench.nemesis.FaultTiming;
+import dev.glomers.bench.nemesis.FaultTraffic;
+import dev.glomers.bench.nemesis.TestedFaults;
 import dev.glomers.bench.plan.NetworkMode;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
@@ -157,7 +158,7 @@ final class Findings {
             // A hunt leaves requests out on purpose, and its checklist has them all.
             if (setup.wantsAllWarnings
                     && verdict.validity() == Validity.VALID
-                    && plan.faults().timing() == FaultTiming.CLOCK) {
+                    && plan.faults().timing().isScheduled()) {
                 unsent.warning().ifPresent(all::add);
             }
         }
@@ -183,8 +184,7 @@ final class Findings {
         if (verdict.validity() == Validity.VALID) {
             evidence.explanation().ifPresent(observed::add);
             if (!schedule.hasScenario()) {
-                missedFaults(history)
-                        .forEach(fault -> observed.add(Explanation.ofMissedFault(fault.name(), fault.text())));
+                missedFaults().forEach(fault -> observed.add(Explanation.ofMissedFault(fault.name(), fault.text())));
             }
             if (schedule.isScripted()
                     && setup.warnsOfUnservedRequests
@@ -273,12 +273,12 @@ final class Findings {
                 && kinds.stream().allMatch(kind -> kind.category() == AnomalyKind.Category.PROGRESS);
     }
 
-    /** The faults of the plan that affected no node, or only idle ones. A script has its own faults, and ignores those of the plan. */
-    private List<FaultEffects.Missed> missedFaults(History history) {
+    /** The faults of the plan that were not tested. A script has its own faults, and ignores those of the plan. */
+    private List<TestedFaults.Missed> missedFaults() {
         // Whether a test of pairs has crashes depends on which pairs its seed takes.
-        return schedule.isScripted() || plan.workload().sendsPairs()
+        return schedule.isScripted() || plan.workload().sendsPairs() || evidence.lacksRecovery()
                 ? List.of()
-                : plan.tested(new FaultEffects(history))
+                : plan.tested(new FaultEffects(scene(), FaultTraffic.of(messages)))
                         .missed(plan.faults().labels(), plan.nodes().size());
     }
 
@@ -362,7 +362,7 @@ final class Findings {
         add(
                 all,
                 Warning.Kind.REMARK,
-                missedFaults(history).stream().map(FaultEffects.Missed::text).toList());
+                missedFaults().stream().map(TestedFaults.Missed::text).toList());
         add(all, Warning.Kind.UNCHECKED_ANOMALY, new UncheckedAnomalies(history, workload.checker()).withFixes());
         MachineLoad load = machineLoad.orElse(null);
         if (load != null && load.isDisturbed()) {

@@ -1,6 +1,5 @@
 package dev.glomers.bench.session;
 
-import dev.glomers.bench.nemesis.FaultTiming;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.result.EvidenceGap;
 import dev.glomers.bench.result.FinalReads;
@@ -72,7 +71,7 @@ final class OutageRetries {
         return !workload.rule().requestNames().isEmpty()
                 || plan.hasProcesses()
                         && plan.faultModel().isAtLeast(FaultModel.V3)
-                        && (isScripted || plan.faults().timing() != FaultTiming.CLOCK);
+                        && (isScripted || !plan.faults().timing().isScheduled());
     }
 
     private boolean failsAnyway(History history) {

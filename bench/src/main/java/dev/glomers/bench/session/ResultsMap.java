@@ -1,5 +1,6 @@
 package dev.glomers.bench.session;
 
+import dev.glomers.bench.nemesis.FaultTraffic;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.result.TestMetrics;
 import dev.glomers.bench.sim.NetworkStats;
@@ -42,11 +43,16 @@ record ResultsMap(TestPlan plan, History history, TestMetrics metrics, List<Warn
     private Map<Keyword, @Nullable Object> net() {
         long ops = invocations();
         NetworkStats stats = metrics.messages();
-        return Edn.map(
+        Map<Keyword, @Nullable Object> net = Edn.map(
                 "all", counts(stats.all(), ops),
                 "clients", counts(stats.clients(), 0),
                 "servers", counts(stats.servers(), ops),
                 "valid?", true);
+        FaultTraffic traffic = FaultTraffic.of(stats);
+        if (traffic.hasHits() || !history.nemesisOps().isEmpty()) {
+            net.put(Keyword.of("faults"), traffic.toEdn());
+        }
+        return net;
     }
 
     /** The number of messages, and the number per op if there are ops. */

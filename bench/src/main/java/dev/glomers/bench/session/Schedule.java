@@ -9,6 +9,7 @@ import dev.glomers.bench.nemesis.Faults;
 import dev.glomers.bench.nemesis.Faults.Nemesis;
 import dev.glomers.bench.nemesis.Membership;
 import dev.glomers.bench.nemesis.MessageTriggers;
+import dev.glomers.bench.nemesis.RegularSchedule;
 import dev.glomers.bench.nemesis.avoid.FaultGuard;
 import dev.glomers.bench.nemesis.avoid.Injection;
 import dev.glomers.bench.nemesis.coverage.PointCoverage;
@@ -342,12 +343,18 @@ final class Schedule {
         faultContext = new FaultContext(
                 network, cluster, plan.victims(), plan.faults().disk(), this::originNanos, intervalSeconds, seed);
         faultContext.delayFirstKill(plan.firstKillSeconds());
+        plan.faults().partitionShape().ifPresent(faultContext::shapePartitions);
         if (faultScript == null && plan.canAvoidFaults()) {
             guard = Optional.of(new FaultGuard(faultContext, plan.faults().avoided()));
             faultContext.setFilter(guard.get());
         }
         if (followsPoints()) {
             Points.connect(points, faultContext, ClientProtocols::label);
+        }
+        if (plan.faults().timing() == FaultTiming.REGULAR && !isScripted() && !faults.isEmpty()) {
+            RegularSchedule regular = RegularSchedule.between(
+                    nanos(warmupSeconds()), nanos(plan.timeLimitSeconds()), nanos(intervalSeconds), faults.size());
+            return Faults.createRegular(faults, faultContext, regular);
         }
         return Faults.create(isScripted() ? List.of(Fault.values()) : faults, faultContext);
     }

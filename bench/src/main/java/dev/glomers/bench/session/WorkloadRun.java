@@ -130,6 +130,7 @@ record WorkloadRun(
         cluster.start();
         recorder.info("Relative time begins now");
         schedule.begin();
+        network.countBetween(plan.nodes());
         recorder.timeBegins();
         cluster.warnings().timeBegins();
         if (plan.workload().clientProgram().isEmpty()) {

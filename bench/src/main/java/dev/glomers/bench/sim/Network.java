@@ -59,6 +59,11 @@ public final class Network {
     private long nextMessageId;
     private int maxBacklog;
     private final List<Blockade> blockades = new ArrayList<>();
+
+    /** The name of the fault that has paused or killed each node. */
+    private final SortedMap<String, String> halted = new TreeMap<>();
+
+    private final Set<String> countedNodes = new LinkedHashSet<>();
     private final List<BiFunction<Packet, List<Long>, List<Long>>> faults = new ArrayList<>();
     private final SortedMap<String, SortedMap<Long, TimedOutRequest>> timedOut = new TreeMap<>();
     private final SortedMap<String, AwaitedReply> awaited = new TreeMap<>();
@@ -120,6 +125,7 @@ public final class Network {
             throw new IllegalStateException("there is a " + id + " on the network already");
         }
         departed.remove(id);
+        halted.remove(id);
         mayReplyLate.remove(id);
         inboxes.put(id, new Inbox(this, loop, id, receiver));
     }
@@ -286,7 +292,7 @@ public final class Network {
      */
     List<Long> transmit(Packet packet, boolean isNew) {
         if (isNew) {
-            stats.add(packet.involvesClient(), new NetworkStats.Count(1, 0));
+            countNew(packet);
         }
         log.sent(packet);
         List<Long> delays = policy.decide(packet, loop.nowNanos(), random -> {
@@ -305,6 +311,33 @@ public final class Network {
             packet.share();
         }
         return delays;
+    }
+
+    private void countNew(Packet packet) {
+        stats.add(packet.involvesClient(), new NetworkStats.Count(1, 0));
+        if (countedNodes.contains(packet.src())
+                && countedNodes.contains(packet.dest())
+                && !packet.src().equals(packet.dest())) {
+            stats.addBetweenNodes();
+            String fault = halted.get(packet.dest());
+            if (fault != null) {
+                stats.addBlocked(fault);
+            }
+        }
+    }
+
+    /** Counts the messages between these nodes from now on. No fault could have reached those of their start. */
+    public void countBetween(List<String> nodes) {
+        countedNodes.addAll(nodes);
+    }
+
+    /** Counts the messages to this node for a fault, until the node is attached again or {@link #noteResumed} is called. */
+    public void noteHalted(String id, String fault) {
+        halted.put(id, fault);
+    }
+
+    public void noteResumed(String id) {
+        halted.remove(id);
     }
 
     boolean overtakes() {
@@ -424,8 +457,9 @@ public final class Network {
         return MIN_HOP_NANOS + (involvesClient ? 0 : latency.meanMillis() * NANOS_PER_MILLI);
     }
 
-    public Blockade addBlockade() {
-        Blockade blockade = new Blockade();
+    /** @param fault the name under which the dropped messages are counted */
+    public Blockade addBlockade(String fault) {
+        Blockade blockade = new Blockade(fault);
         blockades.add(blockade);
         return blockade;
     }
@@ -440,22 +474,24 @@ public final class Network {
 
     /** Whether a partition drops a message that arrives now. Each call that returns true counts a dropped message. */
     boolean isDropped(String src, String receiver) {
-        boolean isDropped = isPartitioned(src, receiver);
-        if (isDropped) {
-            stats.addDropped();
-            lastDropNanos = loop.nowNanos();
+        boolean isDropped = false;
+        for (Blockade blockade : blockades) {
+            if (drops(blockade, src, receiver)) {
+                stats.addBlocked(blockade.fault);
+                lastDropNanos = loop.nowNanos();
+                isDropped = true;
+            }
         }
         return isDropped;
     }
 
     public boolean isPartitioned(String src, String receiver) {
-        for (Blockade blockade : blockades) {
-            if (blockade.drops(src, receiver)
-                    || blockade.drops(connections.idInFaults(src), connections.idInFaults(receiver))) {
-                return true;
-            }
-        }
-        return false;
+        return blockades.stream().anyMatch(blockade -> drops(blockade, src, receiver));
+    }
+
+    private boolean drops(Blockade blockade, String src, String receiver) {
+        return blockade.drops(src, receiver)
+                || blockade.drops(connections.idInFaults(src), connections.idInFaults(receiver));
     }
 
     public NetworkStats stats() {
@@ -466,7 +502,11 @@ public final class Network {
     public static final class Blockade {
         private final SortedMap<String, Set<String>> sendersByReceiver = new TreeMap<>();
 
-        Blockade() {}
+        private final String fault;
+
+        Blockade(String fault) {
+            this.fault = fault;
+        }
 
         public void drop(String src, String receiver) {
             sendersByReceiver

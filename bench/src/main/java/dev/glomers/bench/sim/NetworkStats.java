@@ -1,10 +1,14 @@
 package dev.glomers.bench.sim;
 
+import java.util.SortedMap;
+import java.util.TreeMap;
+
 /** The number of messages, for Maelstrom's {@code :net} results, and the number of those that faults hit. */
 public final class NetworkStats {
     private Count clients = new Count(0, 0);
     private Count servers = new Count(0, 0);
-    private long dropped;
+    private long betweenNodes;
+    private final SortedMap<String, Long> blocked = new TreeMap<>();
     private long lost;
     private long duplicated;
     private long delayed;
@@ -29,15 +33,20 @@ public final class NetworkStats {
         NetworkStats copy = new NetworkStats();
         copy.clients = clients;
         copy.servers = servers;
-        copy.dropped = dropped;
+        copy.betweenNodes = betweenNodes;
+        copy.blocked.putAll(blocked);
         copy.lost = lost;
         copy.duplicated = duplicated;
         copy.delayed = delayed;
         return copy;
     }
 
-    void addDropped() {
-        dropped++;
+    void addBetweenNodes() {
+        betweenNodes++;
+    }
+
+    void addBlocked(String fault) {
+        blocked.merge(fault, 1L, Long::sum);
     }
 
     void addDelayed() {
@@ -50,9 +59,14 @@ public final class NetworkStats {
         duplicated += copies > 1 ? 1 : 0;
     }
 
-    /** The messages that partitions dropped. */
-    public long dropped() {
-        return dropped;
+    /** The messages from one node to another since {@link Network#countBetween}. */
+    public long betweenNodes() {
+        return betweenNodes;
+    }
+
+    /** The messages that the fault with this name has kept from their receivers, with a blockade or by halting a node. */
+    public long blockedBy(String fault) {
+        return blocked.getOrDefault(fault, 0L);
     }
 
     /** The messages that the fault {@code loss}, or a scenario, removed. */

@@ -2,7 +2,7 @@ package dev.glomers.bench.simulation;
 
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.hunt.FaultSeeds;
-import dev.glomers.bench.nemesis.FaultEffects;
+import dev.glomers.bench.nemesis.TestedFaults;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.result.FailureKind;
 import dev.glomers.bench.result.TestResult;
@@ -66,11 +66,8 @@ public final class SeedSeries implements AutoCloseable {
         }
         int nodes = plan.nodes().size();
         boolean isChance =
-                plan
-                                .tested(new FaultEffects(result.historyOrEmpty()))
-                                .missed(plan.faults().labels(), nodes)
-                                .stream()
-                                .allMatch(FaultEffects.Missed::isChance)
+                plan.tested(result.faultEffects()).missed(plan.faults().labels(), nodes).stream()
+                                .allMatch(TestedFaults.Missed::isChance)
                         && FaultSeeds.first(nodes, plan::value, LongStream.iterate(1, seed -> seed + 1))
                                 .isPresent();
         return isChance ? result.withoutObserved() : result;

@@ -4,10 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.SeedCount;
+import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultEffects;
+import dev.glomers.bench.nemesis.TestedFaults;
+import dev.glomers.bench.plan.Launch;
+import dev.glomers.bench.plan.Readiness;
+import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestOption;
+import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
+import dev.glomers.bench.workload.WorkloadFactory;
+import dev.glomers.checkers.history.History;
 import dev.glomers.protocol.Echo;
 import dev.glomers.wire.Json;
 import java.time.Duration;
@@ -29,9 +37,9 @@ class FaultSeedsIT {
                 LongStream.iterate(from, seed -> seed + 1));
     }
 
-    /** Whether each fault hits a node in a test whose clients and nodes are busy. */
+    /** Whether each fault has a fair chance in a test whose clients and nodes are busy. */
     private static boolean doHit(int nodes, List<String> faults, long seed) {
-        Outcome outcome = Simulation.of(
+        Simulation simulation = Simulation.of(
                         "echo",
                         () -> node -> node.on("echo", request -> {
                             node.peers().forEach(other -> node.send(other, Json.body("noise")));
@@ -43,9 +51,20 @@ class FaultSeedsIT {
                 .nodes(nodes)
                 .timeLimit(Duration.ofSeconds(20))
                 .nemesis(faults.toArray(String[]::new))
-                .seed(seed)
-                .run();
-        return new FaultEffects(outcome.history()).missed(faults, nodes).isEmpty();
+                .seed(seed);
+        TestPlan plan = TestPlan.builder(WorkloadFactory.find("echo").orElseThrow())
+                .role(Role.serving(
+                        Role.DEFAULT_NAME,
+                        nodes,
+                        new Launch.InThisJvm(List.of(), Echo::new),
+                        new Readiness.MaelstromInit()))
+                .options(Map.of(TestOption.TIME_LIMIT, "20"))
+                .build();
+        History history = simulation.run().history();
+        return new TestedFaults(FaultEffects.ofSchedule(history))
+                        .missed(faults, nodes)
+                        .isEmpty()
+                && faults.stream().allMatch(fault -> FaultSeeds.hasFairChance(Fault.named(fault), plan, history));
     }
 
     @ParameterizedTest
@@ -55,7 +74,7 @@ class FaultSeedsIT {
         3 | power-failure,pause
         5 | slow,duplicate,loss,partition-one-way
         """)
-    void itIsTheFirstSeedWithWhichEachFaultHitsANode(int nodes, String nemesis) {
+    void itIsTheFirstSeedWithWhichEachFaultHasAFairChance(int nodes, String nemesis) {
         List<String> faults = List.of(nemesis.split(","));
         OptionalLong expected = OptionalLong.empty();
         for (long seed = SEEDS; seed >= 0; seed--) {

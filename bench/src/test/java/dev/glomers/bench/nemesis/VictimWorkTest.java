@@ -15,7 +15,7 @@ class VictimWorkTest {
     private static final ClientAssignment CLIENTS = new ClientAssignment(List.of("n0", "n1"), 4);
 
     /** Steps such as {@code ok 2}, an op of the process 2, or {@code killed n0}, a result of the nemesis. */
-    private static FaultEffects effects(String steps) {
+    private static TestedFaults effects(String steps) {
         StringBuilder ops = new StringBuilder();
         for (String step : steps.split(", ", -1)) {
             String[] words = step.split(" ", -1);
@@ -30,7 +30,7 @@ class VictimWorkTest {
                               {:type :info, :process :nemesis, :f :%1$s, :value {"%3$s" :%2$s}}
                               """.formatted(words[0].equals("killed") ? "kill" : "start", words[0], words[1]));
         }
-        return new FaultEffects(HistoryFile.read(new StringReader(ops.toString()), "history"));
+        return new TestedFaults(FaultEffects.ofSchedule(HistoryFile.read(new StringReader(ops.toString()), "history")));
     }
 
     @ParameterizedTest
@@ -63,7 +63,7 @@ class VictimWorkTest {
             ok 0, killed n0, ok 1       | nemesis-interval
             """)
     void theReasonNamesTheOptionThatHelps(String steps, String option) {
-        FaultEffects.Missed missed = effects(steps)
+        TestedFaults.Missed missed = effects(steps)
                 .withoutIdleKills(CLIENTS)
                 .missed(List.of("kill"), 3)
                 .get(0);

@@ -77,7 +77,7 @@ class ConnectionsOrderIT {
                     HopDelay.NONE,
                     DeliveryPolicy.drawn(random.split()),
                     NetworkLog.NONE);
-            this.partition = network.addBlockade();
+            this.partition = network.addBlockade("partition");
             network.connections().add(addresses);
             network.addFault((packet, delays) -> random.nextInt(100) < lossPercent
                     ? List.of()

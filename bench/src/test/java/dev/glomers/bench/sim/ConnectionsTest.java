@@ -41,7 +41,7 @@ class ConnectionsTest {
                     packets.add(packet.type());
                 }
             });
-    private final Blockade partition = network.addBlockade();
+    private final Blockade partition = network.addBlockade("partition");
     private final Connections connections = network.connections();
     /** Milliseconds, the receiver, and what it got. */
     private final List<String> received = new ArrayList<>();

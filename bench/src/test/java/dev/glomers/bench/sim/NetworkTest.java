@@ -25,7 +25,7 @@ class NetworkTest {
 
     private final VirtualEventLoop loop = new VirtualEventLoop();
     private final Network network = Networks.withLatency(100, loop);
-    private final Blockade blockade = network.addBlockade();
+    private final Blockade blockade = network.addBlockade("partition");
     /** Milliseconds and texts of what arrived at n0. */
     private final List<String> arrived = new ArrayList<>();
 

@@ -106,7 +106,7 @@ class ServerNodeTest {
     @Test
     void nothingArrivesAfterALostSegmentOfAMachineWithoutPower() throws Exception {
         sendAndLosePower();
-        Network.Blockade partition = network.addBlockade();
+        Network.Blockade partition = network.addBlockade("partition");
         partition.drop("n1", "n0");
         runUntil(61);
         partition.heal();

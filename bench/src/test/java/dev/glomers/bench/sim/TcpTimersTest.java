@@ -30,7 +30,7 @@ class TcpTimersTest {
             HopDelay.NONE,
             DeliveryPolicy.drawn(new SplittableRandom(1)),
             NetworkLog.NONE);
-    private final Blockade partition = network.addBlockade();
+    private final Blockade partition = network.addBlockade("partition");
     private final Connections connections = network.connections();
     /** Milliseconds, the receiver, and the kind of what it got. */
     private final List<String> received = new ArrayList<>();

@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The time in which a fault was active, from the invocation that began it to the completion that ended it.
+ * The time in which a fault was active, from the invocation that began it to the completion that ended it. An op that
+ * hits nothing, such as a partition with an empty side, begins no interval.
  *
  * @param index the fault's position among all faults of the test, which determines its colour
  * @param stop the operation that ended the fault; empty if it lasted to the end of the test
@@ -26,7 +27,9 @@ public record FaultInterval(FaultKind fault, int index, Operation start, Optiona
             for (Operation each : operations) {
                 String f = each.invocation().f();
                 // Ignores a second start, and a stop without a start.
-                if (start.isEmpty() && fault.begins().equals(f)) {
+                if (start.isEmpty()
+                        && fault.begins().equals(f)
+                        && each.completion().map(fault.isInForceAfter()::test).orElse(true)) {
                     start = Optional.of(each);
                 } else if (start.isPresent()
                         && fault.ends().equals(f)

@@ -2,16 +2,18 @@ package dev.glomers.checkers.picture;
 
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;
+import java.util.function.Predicate;
 
 /**
  * A fault such as {@code partition}, and the functions of the nemesis that begin and end it, such as
  * {@code start-partition}.
  *
  * @param cutsPower whether nodes lose their power, and with it changes that they have not synced
+ * @param isInForceAfter whether the completion of an op that begins the fault shows that it has hit anything
  */
-public record FaultKind(String name, String begins, String ends, boolean cutsPower) {
+public record FaultKind(String name, String begins, String ends, boolean cutsPower, Predicate<Op> isInForceAfter) {
     public FaultKind(String name, String begins, String ends) {
-        this(name, begins, ends, false);
+        this(name, begins, ends, false, completion -> true);
     }
 
     /** Whether an op ends a kill or a pause for one node, while the fault goes on for others. */

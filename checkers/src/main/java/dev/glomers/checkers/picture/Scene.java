@@ -57,6 +57,14 @@ public record Scene(
                 .toList();
     }
 
+    /** The operations that reach a node. The client of kafka completes two kinds of ops without a request. */
+    public List<Operation> requests() {
+        return clientOperations().stream()
+                .filter(each ->
+                        !List.of("crash", "assign").contains(each.invocation().f()))
+                .toList();
+    }
+
     SortedMap<String, List<Operation>> completedOperations() {
         SortedMap<String, List<Operation>> operations = new TreeMap<>();
         clientOperations().stream()

@@ -11,6 +11,9 @@ import dev.glomers.bench.input.ScenarioFile;
 import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
+import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.manual.CheckDescriptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -270,6 +273,59 @@ final class SabotageIT {
         Files.writeString(directory.resolve("cut.txt"), flags + "\n" + event + "\n");
         expectNoSilentPass("replay cut.txt", warning);
         assertAll(checks);
+    }
+
+    /** The node serves no client after about half of its first restarts. With three nodes, the others still do. */
+    @ParameterizedTest
+    @CsvSource({"run, 1", "run, 3", "hunt --seeds 4 --hunt seeds --jobs 1, 3"})
+    void aNodeThatStaysDeadAfterAKillGetsNoLuckierSeed(String command, int nodes) throws Exception {
+        Files.writeString(directory.resolve("dead.yaml"), """
+                question: Does the node serve its clients again after a kill?
+                workload: unique-ids
+                node: %s
+                options: {node-count: %s, concurrency: 12, rate: 2, time-limit: 60, nemesis: kill, nemesis-interval: 5}
+                repeats: 4
+                """.formatted(
+                        Path.of("src/test/resources/faults/stays_dead.py").toAbsolutePath(), nodes));
+
+        Printed printed = run(command + " dead.yaml --no-shrink");
+
+        assertTrue(
+                printed.exitCode() != 0 && printed.out().replaceAll("\\s+", " ").contains("never responded again"),
+                printed::toString);
+    }
+
+    /** The partition of this seed is too short to meet one of the few messages. */
+    @ParameterizedTest
+    @CsvSource({"test naive.yaml --seed 15, 4", "run naive.yaml --no-shrink, 1"})
+    void aCounterThatNeverResendsDoesNotPassUnderAPartitionThatDropsNothing(String command, int exitCode)
+            throws Exception {
+        Files.writeString(directory.resolve("naive.yaml"), """
+                question: Does the counter survive a partition?
+                workload: g-counter
+                node: {program: g-counter, args: {strategy: naive}}
+                options: {node-count: 2, rate: 1, time-limit: 20, nemesis: partition}
+                seeds: [15]
+                """);
+
+        Printed printed = run(command);
+
+        assertEquals(exitCode, printed.exitCode(), printed::toString);
+    }
+
+    @Test
+    void retriesDoNotHideACrashOfANode() throws Exception {
+        restore(Subject.PROCESS);
+        edit("counter.py", "sys.argv[1:3]", "sys.argv[1], \"exit-late\"");
+
+        run(RUN + " --retries 2 --no-shrink --results retried");
+
+        CellRecord test = Archive.read(
+                        Archive.open(directory.resolve("retried")).runs().get(0))
+                .cells()
+                .get(0);
+        assertEquals(CellStatus.CRASHED, test.status());
+        assertEquals(1, test.tries());
     }
 
     static Stream<Arguments> refusedRequests() {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.nemesis.FaultEffect;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
@@ -97,6 +98,11 @@ final class MaelstromFaultsIT {
             Path store = Archive.cellFolder(run.directory(), correct).resolve("store");
             new FaultSigns(Fault.named(name), CounterTrace.read(store)).assertShown();
         }
+        FaultEffect real = cell(onMaelstrom, correct).faultEffects().get(0);
+        FaultEffect simulated = cell(onSimulator, correct).faultEffects().get(0);
+        assertEquals(real.times(), simulated.times());
+        double ratio = (double) Objects.requireNonNull(real.messages()) / Objects.requireNonNull(simulated.messages());
+        assertTrue(ratio > 0.5 && ratio < 2, real + " against " + simulated);
         // A test that fails runs a second time.
         assertReproduced(cell(onMaelstrom, wrong));
         assertEquals(

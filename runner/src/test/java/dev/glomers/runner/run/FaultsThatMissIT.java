@@ -37,6 +37,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Cells whose faults hit no node, on a harness whose choices nobody can foresee. */
 class FaultsThatMissIT {
@@ -131,7 +133,7 @@ class FaultsThatMissIT {
     }
 
     @Test
-    void aCellRunsWithFurtherSeedsUntilAKilledNodeHasWorkedBeforeAndAfter() {
+    void whatAKilledNodeDidAfterItsRestartNeverChoosesTheSeed() {
         Cell cell = Cells.of(
                 "a",
                 "echo",
@@ -155,8 +157,36 @@ class FaultsThatMissIT {
 
         CellRecord record = run(cell, 0, engine);
 
-        assertEquals(CellStatus.VALID, record.status());
-        assertEquals(2, record.tries());
+        assertEquals(CellStatus.UNKNOWN, record.status());
+        assertEquals(1, record.tries());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            :ok                        | 1       | 2
+            :ok                        | 2000000 | 1
+            :info                      | 1       | 1
+            :fail, :error :net-timeout | 1       | 1
+            """)
+    void aMissedLimitOrAnUnansweredRequestKeepsItsSeedAlthoughNoFaultHit(String end, long nanos, int tries) {
+        Cell cell = Cells.of(
+                "a",
+                "echo",
+                cell(3).options(),
+                Expectation.of(new CellRecord.ExpectationResult("op-latency.max", "< 1 ms", "", true))
+                        .orElseThrow());
+        Deque<String> drops = new ArrayDeque<>(List.of(MISS, HIT));
+        FakeEngine engine = new FakeEngine(true, (task, attempt, store) -> {
+            Files.writeString(store.resolve("history.edn"), """
+                {:index 0, :time 0, :type :info, :process :nemesis, :f :start-partition, :value :one}
+                {:index 1, :time 0, :type :info, :process :nemesis, :f :start-partition, :value [:isolated {"n0" %s}]}
+                {:index 2, :time 0, :type :invoke, :process 1, :f :echo, :value "a"}
+                {:index 3, :time %s, :type %s, :process 1, :f :echo, :value {:echo "a"}}
+                """.formatted(drops.removeFirst(), nanos, end));
+            return FakeEngine.ended(store, 0, "{:valid? true}");
+        });
+
+        assertEquals(tries, run(cell, 0, engine).tries());
     }
 
     @Test

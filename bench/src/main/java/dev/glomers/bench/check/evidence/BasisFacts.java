@@ -4,19 +4,15 @@ import dev.glomers.bench.check.evidence.VerdictBasis.Checked;
 import dev.glomers.bench.check.evidence.VerdictBasis.FaultCount;
 import dev.glomers.bench.check.evidence.VerdictBasis.Operations;
 import dev.glomers.bench.nemesis.Fault;
-import dev.glomers.bench.nemesis.FaultDefinition;
-import dev.glomers.bench.nemesis.FaultEffects;
-import dev.glomers.bench.nemesis.FaultReach;
+import dev.glomers.bench.nemesis.FaultEffect;
 import dev.glomers.bench.nemesis.FaultTrait;
-import dev.glomers.bench.sim.NetworkStats;
+import dev.glomers.bench.nemesis.TestedFaults;
 import dev.glomers.bench.workload.CheckScope;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -24,11 +20,9 @@ import java.util.function.Predicate;
 /**
  * What a test left behind, from which its {@link VerdictBasis} follows.
  *
- * @param effects those of the history's faults that count as tested
  * @param nodes the number of nodes, or 0 if it is unknown
- * @param network empty if the harness did not count what faults did to messages
  */
-public record BasisFacts(History history, FaultEffects effects, int nodes, Optional<NetworkStats> network) {
+public record BasisFacts(History history, TestedFaults tested, int nodes) {
     /** The basis of a valid verdict of these checks. */
     public VerdictBasis basis(TestChecks checks) {
         List<Op> invocations =
@@ -80,17 +74,16 @@ public record BasisFacts(History history, FaultEffects effects, int nodes, Optio
 
     private List<FaultCount> faults() {
         SortedMap<String, FaultCount> counts = new TreeMap<>();
-        for (Fault fault : Fault.values()) {
-            long times = effects.count(fault, nodes == 0 ? Integer.MAX_VALUE : nodes);
-            OptionalLong hit =
-                    network.map(FaultDefinition.of(fault)::countMessages).orElse(OptionalLong.empty());
-            Long messages = hit.isPresent() ? hit.getAsLong() : null;
-            // A fault of messages took effect if, and only if, it hit one. Scenarios cause it without the nemesis.
-            if (fault.reach() == FaultReach.MESSAGES && messages != null ? messages > 0 : times > 0) {
-                // The network does not tell which kind of partition has dropped a message.
+        for (FaultEffect effect : tested.effects().all()) {
+            Fault fault = Fault.named(effect.fault());
+            long times = tested.count(fault, nodes == 0 ? Integer.MAX_VALUE : nodes);
+            // The rules of a scenario hit messages without the nemesis.
+            if (times > 0 || effect.times() == 0) {
                 String label = (fault.has(FaultTrait.PARTITIONS) ? Fault.PARTITION : fault).label();
-                long earlier = counts.containsKey(label) ? counts.get(label).times() : 0;
-                counts.put(label, new FaultCount(label, earlier + times, messages));
+                counts.merge(
+                        label,
+                        new FaultCount(label, times, fault.haltsNodes() ? null : effect.messages()),
+                        FaultCount::plus);
             }
         }
         return List.copyOf(counts.values());

@@ -106,6 +106,9 @@ public final class BasisText {
     private static String fault(FaultCount count) {
         Fault fault = Fault.of(count.fault()).orElse(null);
         Long messages = count.messages();
+        if (fault != null && fault.reach() == FaultReach.MESSAGES && count.metNothing()) {
+            return Plural.of(count.times(), count.fault() + " fault") + " that met no messages";
+        }
         if (fault != null && fault.reach() != FaultReach.MESSAGES) {
             return Plural.of(count.times(), fault.noun()) + dropped(messages);
         }
@@ -119,6 +122,22 @@ public final class BasisText {
             return "";
         }
         return " that dropped " + (messages == 0 ? "no messages" : Plural.of(messages, "message"));
+    }
+
+    /** Names the faults that met no message in some of these tests, with a space before it. Empty if there are none. */
+    public static String metNothing(List<VerdictBasis> all) {
+        List<String> faults = all.stream()
+                .flatMap(basis -> basis.faults().stream())
+                .filter(FaultCount::metNothing)
+                .map(FaultCount::fault)
+                .distinct()
+                .toList();
+        long tests = all.stream()
+                .filter(basis -> basis.faults().stream().anyMatch(FaultCount::metNothing))
+                .count();
+        return faults.isEmpty()
+                ? ""
+                : " In " + Plural.of(tests, "test") + ", " + and(faults) + " met no message between nodes.";
     }
 
     /** The second sentence, with a space before it. Empty if nothing is missing. */
@@ -169,7 +188,8 @@ public final class BasisText {
     private static boolean hasAny(List<VerdictBasis> all, Fault fault) {
         return all.stream()
                 .flatMap(basis -> basis.faults().stream())
-                .anyMatch(count -> count.fault().equals(fault.label()));
+                .anyMatch(count -> count.fault().equals(fault.label())
+                        && !(fault.reach() == FaultReach.MESSAGES && count.metNothing()));
     }
 
     private static String and(List<String> items) {

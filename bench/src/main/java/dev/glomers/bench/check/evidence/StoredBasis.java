@@ -3,7 +3,10 @@ package dev.glomers.bench.check.evidence;
 import dev.glomers.bench.check.evidence.VerdictBasis.Checked;
 import dev.glomers.bench.check.evidence.VerdictBasis.FaultCount;
 import dev.glomers.bench.check.evidence.VerdictBasis.Operations;
+import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultEffects;
+import dev.glomers.bench.nemesis.FaultTraffic;
+import dev.glomers.bench.nemesis.TestedFaults;
 import dev.glomers.bench.support.store.Store;
 import dev.glomers.bench.support.store.TestMap;
 import dev.glomers.bench.workload.CheckScope;
@@ -15,6 +18,7 @@ import dev.glomers.checkers.history.ClientAssignment;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.HistoryFile;
 import dev.glomers.checkers.history.StoreFile;
+import dev.glomers.checkers.picture.Scene;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -117,9 +121,14 @@ public final class StoredBasis {
                 items(at(test, "nodes")).stream().map(String::valueOf).toList();
         int concurrency = (int) number(test, "concurrency");
         ClientAssignment clients = new ClientAssignment(concurrency > 0 ? nodes : List.of(), concurrency);
-        return history.map(ops -> new BasisFacts(
-                        ops, new FaultEffects(ops).withoutIdleKills(clients), nodes.size(), Optional.empty())
-                .basis(checks));
+        Optional<Path> results = StoreFile.find(store.resolve("results.edn"));
+        FaultTraffic traffic = results.isPresent() && Edn.read(results.get()) instanceof Map<?, ?> read
+                ? FaultTraffic.in(read)
+                : FaultTraffic.UNKNOWN;
+        return history.map(ops -> {
+            FaultEffects effects = new FaultEffects(new Scene("", "", nodes, clients, Fault.kinds(), ops), traffic);
+            return new BasisFacts(ops, new TestedFaults(effects).withoutIdleKills(clients), nodes.size()).basis(checks);
+        });
     }
 
     private static Optional<History> readHistory(Path file) throws IOException {

@@ -64,6 +64,10 @@ public record VerdictBasis(
      */
     public record FaultCount(
             String fault, long times, @Nullable Long messages) {
+        boolean metNothing() {
+            return messages != null && messages == 0;
+        }
+
         FaultCount plus(FaultCount more) {
             Long sum = messages == null || more.messages == null ? null : Long.valueOf(messages + more.messages);
             return new FaultCount(fault, times + more.times, sum);

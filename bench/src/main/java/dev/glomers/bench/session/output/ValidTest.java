@@ -3,7 +3,6 @@ package dev.glomers.bench.session.output;
 import dev.glomers.bench.check.evidence.BasisFacts;
 import dev.glomers.bench.check.evidence.TestChecks;
 import dev.glomers.bench.check.evidence.VerdictBasis;
-import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.races.Preemptions;
@@ -14,7 +13,6 @@ import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.workload.ScopedChecker;
 import dev.glomers.checkers.history.Op;
 import java.util.List;
-import java.util.Optional;
 
 /** A test that the bench has judged to be valid. */
 record ValidTest(TestPlan plan, TestResult result, Preemptions preemptions) {
@@ -24,9 +22,8 @@ record ValidTest(TestPlan plan, TestResult result, Preemptions preemptions) {
                 scopes(), TestOption.names(plan.value(TestOption.CONSISTENCY_MODELS)), plan.availability());
         VerdictBasis basis = new BasisFacts(
                         result.historyOrEmpty(),
-                        plan.tested(new FaultEffects(result.historyOrEmpty())),
-                        plan.nodes().size(),
-                        Optional.of(result.metrics().messages()))
+                        plan.tested(result.faultEffects()),
+                        plan.nodes().size())
                 .basis(checks);
         return preemptions.hasThreads()
                 ? basis.withPreemptions(preemptions.held().size())

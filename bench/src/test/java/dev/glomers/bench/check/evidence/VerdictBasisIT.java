@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.bench.check.evidence.VerdictBasis.FaultCount;
 import dev.glomers.bench.cli.Bench;
 import dev.glomers.bench.nemesis.FaultEffects;
+import dev.glomers.bench.nemesis.TestedFaults;
 import dev.glomers.bench.workload.CheckScope;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.Availability;
@@ -44,7 +45,7 @@ final class VerdictBasisIT {
         Path file = Files.writeString(folder.resolve("history.edn"), history);
         History ops = HistoryFile.read(file, "history.edn");
         TestChecks checks = new TestChecks(List.of(scope), List.of(), new Availability.Any());
-        return BasisText.of(new BasisFacts(ops, new FaultEffects(ops), 3, Optional.empty()).basis(checks));
+        return BasisText.of(new BasisFacts(ops, new TestedFaults(FaultEffects.ofSchedule(ops)), 3).basis(checks));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.glomers.runner.archive;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -26,6 +27,16 @@ public record CellDetail(
 
     public CellDetail withImpacts(List<FaultImpact> found) {
         return new CellDetail(byFunction, network, lastWords, course, found);
+    }
+
+    /** The {@link #course} without the partitions that cut no link, which older archives have among its faults. */
+    public TimeSeries courseInForce() {
+        List<TimeSeries.FaultTime> inForce = new ArrayList<>(course.faults());
+        impacts.stream()
+                .filter(impact -> impact.shape() == PartitionShape.NO_CUT)
+                .forEach(impact ->
+                        inForce.removeIf(time -> time.fault().equals(impact.fault()) && time.from() == impact.from()));
+        return new TimeSeries(course.seconds(), course.windowSeconds(), inForce, course.curves());
     }
 
     /** Whether the test had faults whose impact is unknown, as in the archives of versions that did not record it. */

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.glomers.bench.check.evidence.BasisText;
 import dev.glomers.bench.check.evidence.VerdictBasis;
+import dev.glomers.bench.nemesis.FaultEffect;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.text.Sentences;
 import java.time.Duration;
@@ -41,6 +42,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param replay null if the test was not run a second time, as in older archives
  * @param maelstromVerdict what Maelstrom's results.edn says; null without that file, on the simulator, and in older
  *     archives
+ * @param faultEffects what each fault did; empty in older archives
  */
 public record CellRecord(
         String id,
@@ -62,7 +64,8 @@ public record CellRecord(
         int tries,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable VerdictBasis basis,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ReplayRecord replay,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable CellStatus maelstromVerdict) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable CellStatus maelstromVerdict,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FaultEffect> faultEffects) {
     /** Explains the term on screens and pages. */
     public static final String DEFINITION = "A configuration is one combination of the experiment's parameters.";
 
@@ -79,6 +82,7 @@ public record CellRecord(
         finite.values().removeIf(figure -> !Double.isFinite(figure));
         metrics = Collections.unmodifiableSortedMap(finite);
         argv = List.copyOf(argv);
+        faultEffects = List.copyOf(faultEffects);
         warnings = List.copyOf(warnings);
         if (tries < 1) {
             throw new IllegalArgumentException("test " + id + " was tried " + tries + " times");
@@ -146,7 +150,8 @@ public record CellRecord(
                 1,
                 null,
                 null,
-                null);
+                null,
+                List.of());
     }
 
     /** The id, with names as the user wrote them. */
@@ -200,6 +205,7 @@ public record CellRecord(
         json.putIfAbsent("tries", json.numberNode(1));
         json.putIfAbsent("basis", json.nullNode());
         json.putIfAbsent("replay", json.nullNode());
+        json.putIfAbsent("faultEffects", json.arrayNode());
         json.putIfAbsent("maelstromVerdict", json.nullNode());
         if (json.path("basis") instanceof ObjectNode basis) {
             basis.putIfAbsent("preemptions", json.nullNode());

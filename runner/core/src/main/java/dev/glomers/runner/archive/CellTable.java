@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,11 +43,17 @@ public final class CellTable {
             new Column("explanation", (run, cell) -> cell.explanation()),
             new Column("warnings", (run, cell) -> String.join("; ", CellWarning.texts(cell.warnings()))));
     /** Columns that the tables of older runs lack. Add a new one here, and for SQL to {@code tables.sql} and {@code views.sql}. */
-    private static final List<Column> ADDED = List.of(new Column(
-            "maelstrom-verdict",
-            (run, cell) -> Optional.ofNullable(cell.maelstromVerdict())
-                    .map(CellStatus::label)
-                    .orElse(null)));
+    private static final List<Column> ADDED = List.of(
+            new Column(
+                    "maelstrom-verdict",
+                    (run, cell) -> Optional.ofNullable(cell.maelstromVerdict())
+                            .map(CellStatus::label)
+                            .orElse(null)),
+            new Column("fault-effects", (run, cell) -> faultEffects(cell)));
+    /** Metrics that the tables of older runs lack. Their columns come last, so that the others keep their places. */
+    private static final List<Metric> ADDED_METRICS =
+            List.of(Metric.FAULT_TIME, Metric.FAULT_MESSAGES, Metric.FAULT_REQUESTS);
+
     /** Facts about the run, for tables of many runs. */
     private static final List<Column> OF_THE_RUN = List.of(
             new Column("git-commit", (run, cell) -> run.provenance().get("git-commit")),
@@ -72,16 +79,23 @@ public final class CellTable {
             columns.add(new Column(
                     column, (run, cell) -> field.apply(cell.parameters().getOrDefault(name, ""))));
         }
-        for (Metric metric : Metric.values()) {
-            columns.add(new Column(metric.label(), (run, cell) -> cell.metric(metric)));
-        }
+        Stream.of(Metric.values())
+                .filter(metric -> !ADDED_METRICS.contains(metric))
+                .forEach(this::addColumn);
         columns.addAll(LAST);
         columns.addAll(ADDED);
+        ADDED_METRICS.forEach(this::addColumn);
         columns.addAll(more);
     }
 
+    private void addColumn(Metric metric) {
+        columns.add(new Column(metric.label(), (run, cell) -> cell.metric(metric)));
+    }
+
     static boolean mayBeMissing(String column) {
-        return ADDED.stream().map(Column::name).anyMatch(column::equals);
+        return Stream.concat(
+                        ADDED.stream().map(Column::name), ADDED_METRICS.stream().map(Metric::label))
+                .anyMatch(column::equals);
     }
 
     /** Converts the values of a parameter for a table, in which a time is a number in its option's unit. */
@@ -135,6 +149,15 @@ public final class CellTable {
                         .put("gitDirty", manifest.provenance().get("git-dirty"))
                         .toString())
                 .toList();
+    }
+
+    /** A JSON array, from which SQL makes the rows of {@code faults}. */
+    private static String faultEffects(CellRecord cell) {
+        return cell.faultEffects().isEmpty()
+                ? ""
+                : cell.faultEffects().stream()
+                        .map(effect -> ArchiveJson.tree(effect).toString())
+                        .collect(Collectors.joining(",", "[", "]"));
     }
 
     private static String missed(CellRecord cell) {

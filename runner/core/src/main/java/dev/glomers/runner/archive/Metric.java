@@ -52,7 +52,10 @@ public enum Metric {
     DOWNTIME("downtime", "time without service", Unit.MILLIS, true, Use.KEY, ""),
     LONGEST_OUTAGE("longest-outage", "longest outage", Unit.MILLIS, true, Use.KEY, ""),
     TIME_TO_RECOVER("time-to-recover", "time to recover", Unit.MILLIS, true, Use.KEY, ""),
-    INFO_FRACTION("info-fraction", "share of indeterminate operations", Unit.FRACTION, true, Use.KEY, "");
+    INFO_FRACTION("info-fraction", "share of indeterminate operations", Unit.FRACTION, true, Use.KEY, ""),
+    FAULT_TIME("fault-time", "time under faults", Unit.MILLIS, true, Use.DATA, ""),
+    FAULT_MESSAGES("fault-messages", "messages that faults hit", Unit.COUNT, true, Use.DATA, ""),
+    FAULT_REQUESTS("fault-requests", "requests that met a paused or dead node", Unit.COUNT, true, Use.DATA, "");
 
     public enum Unit {
         COUNT,

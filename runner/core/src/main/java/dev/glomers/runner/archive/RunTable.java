@@ -118,7 +118,8 @@ public record RunTable(RunSummary summary, List<String> columns, List<String[]> 
     private CellRecord cell(RunManifest.PlannedCell planned, String[] row) {
         SortedMap<String, Double> metrics = new TreeMap<>();
         for (Metric metric : Metric.values()) {
-            metrics.put(metric.label(), figure(row[index(metric.label())]));
+            int index = index(metric.label());
+            metrics.put(metric.label(), index < 0 ? Double.NaN : figure(row[index]));
         }
         return new CellRecord(
                 planned.id(),
@@ -140,7 +141,8 @@ public record RunTable(RunSummary summary, List<String> columns, List<String[]> 
                 1,
                 null,
                 null,
-                null);
+                null,
+                List.of());
     }
 
     private static @Nullable Long seed(String field) {
@@ -157,6 +159,7 @@ public record RunTable(RunSummary summary, List<String> columns, List<String[]> 
                 && rows.stream().allMatch(row -> row.length == columns.size())
                 && MEASUREMENTS.stream()
                         .mapToInt(this::index)
+                        .filter(index -> index >= 0)
                         .allMatch(index -> rows.stream().allMatch(row -> isNumber(row[index])));
     }
 

@@ -36,10 +36,14 @@ public interface Engine extends AutoCloseable {
     }
 
     /**
-     * The names of the faults that the harness has. A Maelstrom is started to ask it, once, which takes two seconds.
+     * The names of the faults that the harness has, and of the options that our patch adds. A Maelstrom is
+     * started to ask it, once, which takes two seconds.
      */
-    default List<String> faults() {
-        return maelstrom().filter(harness -> !isSeeded()).map(Maelstrom::faults).orElseGet(Fault::labels);
+    default List<String> features() {
+        return maelstrom()
+                .filter(harness -> !isSeeded())
+                .map(Maelstrom::features)
+                .orElseGet(Fault::labels);
     }
 
     /** Facts about the engine for the archive: {@code image-digest}. */

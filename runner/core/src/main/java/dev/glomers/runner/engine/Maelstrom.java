@@ -4,6 +4,7 @@ import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.runner.archive.HarnessKind;
 import dev.glomers.runner.archive.RunManifest;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -32,8 +33,10 @@ public final class Maelstrom {
 
     private static final Pattern ANSWER = Pattern.compile("\"--nemesis \\?\": Must be one of (.+)");
 
-    /** The line that our patch adds to the answer. */
+    /** The lines that our patch adds to the answer. */
     private static final Pattern ADDITIONS = Pattern.compile("The patch of Glomers adds (.+)");
+
+    private static final Pattern ADDED_OPTIONS = Pattern.compile("It also adds the options (.+)");
 
     private final String name;
     private final HarnessKind kind;
@@ -92,7 +95,7 @@ public final class Maelstrom {
         return patchProblem.filter(problem -> patch.isOn()).map(MaelstromPatch::warning);
     }
 
-    /** Explains why a fault of our patch is not among {@link #faults}, as a clause in which "it" is the patch. */
+    /** Explains why a fault of our patch is not among {@link #features}, as a clause in which "it" is the patch. */
     public String whyUnpatched() {
         if (patchProblem.isPresent()) {
             return "it does not fit this Maelstrom, because " + patchProblem.get();
@@ -119,15 +122,17 @@ public final class Maelstrom {
     }
 
     /** Asks for them if this is the first call. */
-    synchronized List<String> faults() {
+    synchronized List<String> features() {
         if (answer == null) {
             answer = asked.get();
         }
         // Every Maelstrom has partitions, even if it can't answer.
-        return listed(ANSWER).orElse(List.of(Fault.PARTITION.label()));
+        List<String> features = new ArrayList<>(listed(ANSWER).orElse(List.of(Fault.PARTITION.label())));
+        listed(ADDED_OPTIONS).ifPresent(features::addAll);
+        return features;
     }
 
-    /** The faults in this part of the answer. Empty if nobody has asked, since no test has more than partitions. */
+    /** The names in this part of the answer. Empty if nobody has asked, since no test has more than partitions. */
     private synchronized Optional<List<String>> listed(Pattern part) {
         return Optional.ofNullable(answer)
                 .map(part::matcher)

@@ -8,10 +8,8 @@ import dev.glomers.runner.archive.Grade;
  * are equally good, the later one counts, because choosing by their measurements would flatter the nodes.
  */
 enum AttemptQuality {
-    /** Valid, invalid or hung, and every limit was judged. */
+    /** Valid, invalid or hung. */
     VERDICT,
-    /** A verdict, but other programs may be the reason for a missed limit. */
-    DISTURBED_VERDICT,
     /** The test ran, but the checker had no verdict, or ran out of memory. Our own checkers add their opinion. */
     NO_VERDICT,
     /** The test ended early, for example because a node died. */
@@ -20,7 +18,7 @@ enum AttemptQuality {
     DISTURBED_CRASH,
     /** The test reached its time limit, or its results can't be read. */
     CUT_OFF,
-    /** The test was valid, but a fault never hit a node. */
+    /** The test was valid, but its schedule gave a fault no chance. */
     WITHOUT_FAULT,
     /** The engine could not run the test. */
     NONE;
@@ -31,7 +29,7 @@ enum AttemptQuality {
         }
         boolean isDisturbed = cell.grade() == Grade.DISTURBED;
         return switch (cell.status()) {
-            case VALID, INVALID, HUNG -> isDisturbed ? DISTURBED_VERDICT : VERDICT;
+            case VALID, INVALID, HUNG -> VERDICT;
             case UNKNOWN, OUT_OF_MEMORY -> NO_VERDICT;
             case CRASHED -> isDisturbed ? DISTURBED_CRASH : CRASH;
             case TIMED_OUT, UNREADABLE -> CUT_OFF;

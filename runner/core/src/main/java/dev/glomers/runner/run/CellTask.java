@@ -5,6 +5,7 @@ import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultEffects;
+import dev.glomers.bench.nemesis.TestedFaults;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.serial.SerialRun;
 import dev.glomers.runner.engine.Engine;
@@ -83,11 +84,11 @@ public final class CellTask {
         return seed.isPresent() ? Optional.of(outsideHunt(cell).test(seed.getAsLong())) : Optional.empty();
     }
 
-    public static List<FaultEffects.Missed> missedFaults(Cell cell, FaultEffects effects) {
+    public static List<TestedFaults.Missed> missedFaults(Cell cell, FaultEffects effects) {
         // Only kills depend on the plan, and the same for each seed.
-        FaultEffects tested = faults(cell).contains(Fault.KILL.label())
+        TestedFaults tested = faults(cell).contains(Fault.KILL.label())
                 ? outsideHunt(cell).test(0).plan().tested(effects)
-                : effects;
+                : new TestedFaults(effects);
         return tested.missed(faults(cell), (int) cell.number(TestOption.NODE_COUNT));
     }
 

@@ -13,10 +13,11 @@ import java.util.Optional;
 import org.apache.commons.io.file.PathUtils;
 
 /**
- * The tries of a cell so far. Its test runs again if a fault never hit a node, or if {@link RunOptions.Retries} say so.
+ * The tries of a cell so far. Its test runs again only for reasons for which the nodes are not to blame: if the schedule
+ * gave a fault no chance, or after a {@linkplain CellTry#isMishap mishap}.
  *
  * @param best the try that says most about the nodes, and so becomes the cell's result
- * @param withoutFault in how many tries a fault hit no node
+ * @param withoutFault in how many tries a fault had no chance
  */
 record CellTries(CellTry best, CellTry last, int withoutFault) {
     /**
@@ -53,7 +54,7 @@ record CellTries(CellTry best, CellTry last, int withoutFault) {
         return last.test().outcome() instanceof HarnessOutcome.Failed failed && failed.isForGood();
     }
 
-    /** Says which try is the result. Empty if it is the last, and the others were only repeated because a fault hit no node. */
+    /** Says which try is the result. Empty if it is the last, and the others were only repeated because a fault had no chance. */
     Optional<String> remark() {
         if (best.number() < count()) {
             return Optional.of(
@@ -76,16 +77,14 @@ record CellTries(CellTry best, CellTry last, int withoutFault) {
         return ended.quality() == AttemptQuality.WITHOUT_FAULT ? 1 : 0;
     }
 
-    /** What to run next, if anything: the same again if the harness failed, or the next seed if a fault never hit a node. */
+    /** What to run next, if anything: the same again if the harness failed, or the next seed if a fault had no chance. */
     private Optional<PreparedTest> next(RunOptions.Retries retries) {
         PreparedTest task = last.test().task();
         if (last.quality() == AttemptQuality.WITHOUT_FAULT) {
-            return last.isChance() && withoutFault < MAX_WITHOUT_FAULT
-                    ? CellTask.next(last.test().cell(), task)
-                    : Optional.empty();
+            return withoutFault < MAX_WITHOUT_FAULT ? CellTask.next(last.test().cell(), task) : Optional.empty();
         }
         int failures = count() - withoutFault;
-        return retries.wants(last.record(), failures) ? Optional.of(task) : Optional.empty();
+        return last.isMishap() && failures <= retries.count() ? Optional.of(task) : Optional.empty();
     }
 
     /** An engine that has failed first gets time to recover, and a disturbed cell waits until it can run alone. */

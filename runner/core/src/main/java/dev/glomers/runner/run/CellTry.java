@@ -1,10 +1,18 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.bench.explain.Explanation;
+import dev.glomers.bench.explain.Timeouts;
+import dev.glomers.bench.hunt.FaultSeeds;
 import dev.glomers.bench.input.PreparedTest;
-import dev.glomers.bench.nemesis.FaultEffects;
-import dev.glomers.bench.nemesis.FaultEffects.Missed;
+import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.nemesis.FaultTiming;
+import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.load.MachineLoad;
+import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.support.Enumeration;
+import dev.glomers.checkers.Validity;
+import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.picture.Operation;
 import dev.glomers.checkers.text.Sentences;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
@@ -29,9 +37,8 @@ import java.util.Optional;
  *
  * @param record what the archive keeps of this try if another one follows
  * @param problem why the test may have to run again, as a clause that can follow "because"
- * @param isChance whether a fault that hit no node may hit one with another seed
  */
-record CellTry(CellRecord record, GradedTest test, AttemptQuality quality, String problem, boolean isChance) {
+record CellTry(CellRecord record, GradedTest test, AttemptQuality quality, String problem) {
     /** If a disk has less space left, it counts as full. */
     private static final long MIN_FREE_BYTES = 256 * 1024;
 
@@ -67,7 +74,7 @@ record CellTry(CellRecord record, GradedTest test, AttemptQuality quality, Strin
         if (options.packsStores()) {
             NodeStorage.settle(directory.resolve("store"), record);
         }
-        return of(record, test, watched, missedFaults(cell, result));
+        return of(record, test, watched, faultsWithoutChance(test));
     }
 
     /** Counts the tries of the cell from 1. */
@@ -99,22 +106,55 @@ record CellTry(CellRecord record, GradedTest test, AttemptQuality quality, Strin
         }
     }
 
-    /** The faults that hit no node, in a test that has no verdict and has found nothing. */
-    private static List<Missed> missedFaults(Cell cell, CellResult result) {
-        return result.status() == CellStatus.UNKNOWN && result.test().hasFoundNothing()
-                ? CellTask.missedFaults(cell, new FaultEffects(result.test().historyOrEmpty()))
-                : List.of();
+    /**
+     * The untested faults, if the schedule alone explains them all, and the test shows nothing against the nodes. Any other
+     * reason for a new seed would select the seeds with which the nodes are lucky.
+     */
+    private static List<String> faultsWithoutChance(GradedTest graded) {
+        TestResult test = graded.result().test();
+        TestPlan plan = graded.task().plan();
+        boolean isDrawn = plan.faults().timing() == FaultTiming.CLOCK
+                && plan.faults().script().isEmpty();
+        if (!isDrawn
+                || graded.result().status() != CellStatus.UNKNOWN
+                || !test.hasFoundNothing()
+                || graded.grading().failure().isFailure()
+                || hasUnansweredRequests(test)) {
+            return List.of();
+        }
+        List<String> untested = test.observed().stream().map(Explanation::key).toList();
+        boolean isUpToSchedule = untested.stream()
+                .noneMatch(fault -> FaultSeeds.hasFairChance(Fault.named(fault), plan, test.historyOrEmpty()));
+        return isUpToSchedule ? untested : List.of();
     }
 
-    private static CellTry of(CellRecord record, GradedTest test, WatchedTest watched, List<Missed> missed) {
-        if (missed.isEmpty()) {
+    private static boolean hasUnansweredRequests(TestResult test) {
+        return test.scene().stream()
+                .flatMap(scene -> scene.requests().stream())
+                .map(Operation::last)
+                .anyMatch(end -> end.type() == OpType.INVOKE || end.type() == OpType.INFO || Timeouts.timedOut(end));
+    }
+
+    private static CellTry of(CellRecord record, GradedTest test, WatchedTest watched, List<String> withoutChance) {
+        if (withoutChance.isEmpty()) {
             AttemptQuality quality = AttemptQuality.of(record, test.outcome() instanceof HarnessOutcome.Failed);
-            return new CellTry(record, test, quality, problem(record, watched), false);
+            return new CellTry(record, test, quality, problem(record, watched));
         }
-        String problem = Enumeration.and(missed.stream().map(Missed::name).toList())
-                + (missed.stream().anyMatch(Missed::hasStruck) ? " tested nothing" : " affected no node");
-        boolean isChance = missed.stream().allMatch(Missed::isChance);
-        return new CellTry(record, test, AttemptQuality.WITHOUT_FAULT, problem, isChance);
+        String problem = "its schedule gave " + Enumeration.and(withoutChance) + " no chance to act";
+        return new CellTry(record, test, AttemptQuality.WITHOUT_FAULT, problem);
+    }
+
+    /** Whether the engine has failed, or other programs have kept the nodes from starting. A crash of a node is a result. */
+    boolean isMishap() {
+        CellResult result = test.result();
+        if (result.harnessFailure().isEmpty()) {
+            return result.isLateStart() && record.grade() == Grade.DISTURBED;
+        }
+        boolean hasLeftNoResult = result.status() == CellStatus.CRASHED || result.status() == CellStatus.UNREADABLE;
+        // A history may show a failure, even if the engine could not judge it.
+        return hasLeftNoResult
+                && result.test().historyOrEmpty().clientOps().findAny().isEmpty()
+                && !result.stated().equals(Optional.of(Validity.INVALID));
     }
 
     private static String problem(CellRecord cell, WatchedTest test) {

@@ -66,7 +66,8 @@ record GradedTest(
                         tries,
                         null,
                         null,
-                        null)
+                        null,
+                        result.test().faultEffects().all())
                 .withStatedVerdict(result.stated());
     }
 }

@@ -2,7 +2,6 @@ package dev.glomers.runner.run;
 
 import dev.glomers.bench.input.InvalidTestException;
 import dev.glomers.bench.input.workload.WorkloadLoader;
-import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.support.yaml.Location;
 import dev.glomers.bench.support.yaml.Problem;
@@ -22,13 +21,23 @@ public final class Preflight {
     private static final String SCENARIO = "scenario";
 
     /**
-     * What a harness such as {@code maelstrom 0.2.4} supports. It is asked for faults only if a cell has others than
-     * partitions.
+     * What a harness such as {@code maelstrom 0.2.4} supports. It is asked for its features only if a cell needs more than
+     * random partitions.
      *
      * @param whyUnpatched see {@link dev.glomers.runner.engine.Maelstrom#whyUnpatched}
      */
     public record Harness(
-            String name, boolean isBench, boolean playsScenarios, Supplier<List<String>> faults, String whyUnpatched) {}
+            String name,
+            boolean isBench,
+            boolean playsScenarios,
+            Supplier<List<String>> features,
+            String whyUnpatched) {
+        List<String> faults() {
+            return features.get().stream()
+                    .filter(name -> TestOption.of(name).isEmpty())
+                    .toList();
+        }
+    }
 
     /** A key of a cell whose value the harness does not support. */
     record Unsupported(String key, String expected, String fix) {}
@@ -76,7 +85,9 @@ public final class Preflight {
         if (!harness.isBench) {
             cell.options()
                     .forEach((name, value) -> TestOption.of(name)
-                            .filter(option -> !option.isInMaelstrom(value, harness.faults))
+                            .filter(option -> !option.isOfPatch()
+                                    || !CellTask.faults(cell).isEmpty())
+                            .filter(option -> !option.isInMaelstrom(value, harness.features))
                             .ifPresent(option -> found.add(new Unsupported(
                                     name, onlyOfMaelstrom(option, harness), fix(option, value, harness)))));
         }
@@ -103,15 +114,17 @@ public final class Preflight {
     }
 
     private static String fix(TestOption option, String value, Harness harness) {
-        return option.isInMaelstrom(value, Fault::labelsOfMaelstrom)
-                ? "the patch of Glomers adds this fault, but " + harness.whyUnpatched
-                        + ". --engine simulator has the fault too"
+        String what = option == TestOption.NEMESIS ? "fault" : "option";
+        return option.isInMaelstrom(value, TestOption::featuresOfPatchedMaelstrom)
+                ? "the patch of Glomers adds this " + what + ", but " + harness.whyUnpatched
+                        + ". --engine simulator has the " + what + " too"
                 : "remove it, or choose --engine simulator, which has it";
     }
 
     private static String onlyOfMaelstrom(TestOption option, Harness harness) {
         return switch (option) {
-            case NEMESIS -> "a fault that " + harness.name + " has: none, " + String.join(", ", harness.faults.get());
+            case NEMESIS -> "a fault that " + harness.name + " has: none, " + String.join(", ", harness.faults());
+            case NEMESIS_TIMING -> "clock, or regular with the patch of Glomers";
             case LATENCY_DIST -> "a distribution that " + harness.name + " has: constant, uniform, exponential";
             default -> "no " + option.label() + ", which " + harness.name + " does not have";
         };

@@ -1,9 +1,6 @@
 package dev.glomers.runner.run;
 
 import dev.glomers.bench.process.SearchBudget;
-import dev.glomers.runner.archive.CellRecord;
-import dev.glomers.runner.archive.CellStatus;
-import dev.glomers.runner.archive.Grade;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -93,18 +90,10 @@ public record RunOptions(
     public record Races(Set<String> cells, Optional<SearchBudget> budget) {}
 
     /**
-     * Repeats cells whose harness crashed, left no results, or could not be started, and those that other programs
-     * disturbed, which then run alone. Verdicts and cells at their time limit are never repeated. The pause doubles
-     * each time, up to 30 seconds.
+     * How often a cell runs again after a {@linkplain CellTry#isMishap mishap}. The pause doubles each time, up to 30 seconds.
      */
     public record Retries(int count, Duration pause) {
         private static final Duration MAX_WAIT = Duration.ofSeconds(30);
-
-        /** @param failures how many tries of the cell failed or were disturbed, with the last one */
-        boolean wants(CellRecord cell, int failures) {
-            boolean isHarnessFailure = cell.status() == CellStatus.CRASHED || cell.status() == CellStatus.UNREADABLE;
-            return (isHarnessFailure || cell.grade() == Grade.DISTURBED) && failures <= count;
-        }
 
         /** A Docker daemon that is restarting, for example, needs some time. */
         Duration pauseAfter(int tries) {

@@ -165,7 +165,8 @@ public final class SampleCells {
                 1,
                 null,
                 null,
-                null);
+                null,
+                List.of());
     }
 
     private List<String> argv() {

@@ -111,11 +111,11 @@ final class LocalEngineIT {
             exit 254
             """);
 
-        assertEquals(List.of("kill", "partition", "pause"), engine.faults());
-        assertEquals(List.of("kill", "partition", "pause"), engine.faults());
+        assertEquals(List.of("kill", "partition", "pause"), engine.features());
+        assertEquals(List.of("kill", "partition", "pause"), engine.features());
 
         assertEquals("test --nemesis ?\n", Files.readString(folder.resolve("asked")));
-        assertEquals(List.of("partition"), engine("exit 1").faults());
+        assertEquals(List.of("partition"), engine("exit 1").features());
     }
 
     @Test

@@ -8,17 +8,26 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultDefinition;
+import dev.glomers.bench.nemesis.FaultTiming;
+import dev.glomers.bench.simulation.Simulation;
 import dev.glomers.checkers.edn.Edn;
+import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.picture.Operation;
+import dev.glomers.protocol.Echo;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The parts of docker/maelstrom-patch that can run without Maelstrom. {@link MaelstromFaultsIT} needs the real one. */
 @Tag("long")
@@ -149,6 +158,53 @@ final class MaelstromPatchIT {
                         .sorted()
                         .toList(),
                 ((List<?>) ofPatch).stream().map(Edn::write).sorted().toList()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "13, 3, partition",
+        "30, 1, kill slow pause loss partition-one-way duplicate partition",
+        "5, 10, loss kill"
+    })
+    void theRegularScheduleIsThatOfTheSimulator(int seconds, int interval, String faults) throws Exception {
+        String program = """
+                (require '[glomers.schedules :refer [regular-ops]])
+                (mapv (juxt :time (comp name :f) :value)
+                      (regular-ops {:time-limit %s, :nemesis-interval %s, :nemesis (set (map keyword '[%s]))}))
+                """.formatted(seconds, interval, faults);
+        History history = Simulation.of("echo", Echo::new)
+                .timeLimit(Duration.ofSeconds(seconds))
+                .nemesis(faults.split(" ", -1))
+                .nemesisInterval(Duration.ofSeconds(interval))
+                .nemesisTiming(FaultTiming.REGULAR)
+                .seed(1)
+                .run()
+                .history();
+
+        assertEquals(
+                Operation.ofNemesis(history).stream()
+                        .map(Operation::invocation)
+                        .map(op -> Arrays.asList(op.timeNanos(), op.f(), op.value()))
+                        .map(Edn::write)
+                        .toList(),
+                ((List<?>) Objects.requireNonNull(Edn.read(run(program, Map.of()))))
+                        .stream().map(Edn::write).toList());
+    }
+
+    @Test
+    void aRandomScheduleIsWorthTestingIfItsFaultSurelyHitsForLongEnough() throws Exception {
+        String program = """
+                (require '[glomers.schedules :refer [fair-chance?]])
+                (for [[fault begin end value seconds] [[:partition :start-partition :stop-partition :one 4]
+                                                       [:partition :start-partition :stop-partition :one 3]
+                                                       [:loss :start-loss :stop-loss [:minority-third {}] 9]
+                                                       [:kill :kill :start :one 1]
+                                                       [:kill :kill :start :one 17]]]
+                  (fair-chance? fault [{:f begin, :value value, :time 0} {:f end, :time (* seconds 1e9)}]
+                                {:nodes [1 2 3], :time-limit 20, :nemesis-interval 10}))
+                """;
+
+        assertEquals("(true false false true false)\n", run(program, Map.of()));
     }
 
     @Test

@@ -154,7 +154,6 @@ final class RetriesTest {
     void aVerdictSaysMostAndAnEngineThatFailedNothing() {
         List<CellRecord> best = List.of(
                 ended(CellStatus.INVALID, false),
-                ended(CellStatus.VALID, true),
                 ended(CellStatus.UNKNOWN, false),
                 ended(CellStatus.CRASHED, false),
                 ended(CellStatus.CRASHED, true),
@@ -166,12 +165,12 @@ final class RetriesTest {
         assertEquals(AttemptQuality.NONE, AttemptQuality.of(ended(CellStatus.CRASHED, false), true));
         assertTrue(
                 AttemptQuality.CRASH.replaces(AttemptQuality.CRASH), "of two that say as much, the later one counts");
-        assertFalse(AttemptQuality.CRASH.replaces(AttemptQuality.DISTURBED_VERDICT));
+        assertFalse(AttemptQuality.CRASH.replaces(AttemptQuality.VERDICT));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"valid", "invalid", "hang", "eat"})
-    void aVerdictATimeLimitAndWantOfMemoryAreNeverTriedAgain(String end) throws IOException {
+    @ValueSource(strings = {"valid", "invalid", "hang", "eat", "crash in the analysis"})
+    void aVerdictAHistoryATimeLimitAndWantOfMemoryAreNeverTriedAgain(String end) throws IOException {
         Script script = new Script(end);
 
         CellRecord cell = run(script, 5);

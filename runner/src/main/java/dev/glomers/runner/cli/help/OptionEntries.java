@@ -5,7 +5,6 @@ import static dev.glomers.runner.cli.help.Markup.codes;
 import static dev.glomers.runner.cli.help.Markup.item;
 import static dev.glomers.runner.cli.help.Markup.paragraph;
 
-import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.plan.OptionDomain;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.runner.cli.help.HelpEntry.Section;
@@ -51,7 +50,7 @@ public final class OptionEntries {
             values = choices.names();
         }
         List<String> supported = values.stream()
-                .filter(value -> option.isInMaelstrom(value, Fault::labelsOfMaelstrom))
+                .filter(value -> option.isInMaelstrom(value, TestOption::featuresOfPatchedMaelstrom))
                 .toList();
         if (supported.isEmpty()) {
             return "no";

@@ -1,7 +1,7 @@
 package dev.glomers.runner.cli.machine;
 
 import dev.glomers.bench.cli.common.HelpHeading;
-import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.tracer.Handover;
 import dev.glomers.bench.process.tracer.LinuxContainer;
 import dev.glomers.bench.process.tracer.NodeInputs;
@@ -181,7 +181,7 @@ public final class EngineChoice {
         }
         engine.maelstrom().ifPresent(harness -> harness.use(patch()));
         String whyUnpatched = engine.maelstrom().map(Maelstrom::whyUnpatched).orElse("");
-        Preflight.Harness abilities = abilities(engine.harness(), engine == bench, engine::faults, whyUnpatched);
+        Preflight.Harness abilities = abilities(engine.harness(), engine == bench, engine::features, whyUnpatched);
         if (!skipsUnsupported) {
             ExperimentArgument.refuse(Preflight.problems(experiment, abilities));
         }
@@ -218,7 +218,7 @@ public final class EngineChoice {
                 .map(directory -> LocalMaelstrom.in(directory, home).harness())
                 .orElse("");
         boolean isSupported = Preflight.problems(
-                        experiment, abilities("maelstrom", false, Fault::labelsOfMaelstrom, ""))
+                        experiment, abilities("maelstrom", false, TestOption::featuresOfPatchedMaelstrom, ""))
                 .isEmpty();
         return isSupported && HarnessKind.of(here) != HarnessKind.SIMULATOR
                 ? " For the real Maelstrom, use --engine "

@@ -23,9 +23,9 @@ final class RunFlags {
             names = "--retries",
             paramLabel = "N",
             defaultValue = "0",
-            description = "Retry a test up to this many times if it crashed, if its results are unreadable, or"
-                    + " if the machine was too busy to judge its limits. All attempts are kept, and the one"
-                    + " that says most about the nodes counts. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Retry a test up to this many times if the engine failed, or if the machine was too busy to start"
+                            + " the nodes. A crash of a node and a missed limit always stand. All attempts are kept. Default: ${DEFAULT-VALUE}.")
     private int retries;
 
     @Option(

@@ -307,7 +307,8 @@ public record RunScreen(Terminal terminal, Run run) {
         // A test that has failed as expected does not record its faults, so the gaps are only those of the others.
         String gaps = isSingle || bases.isEmpty()
                 ? ""
-                : BasisText.notTested(bases, bases.size() == run.cells().size() ? "" : " in the valid tests");
+                : BasisText.metNothing(bases)
+                        + BasisText.notTested(bases, bases.size() == run.cells().size() ? "" : " in the valid tests");
         String verdict = switch (outcome) {
             case MET -> (run.cells().stream().anyMatch(RunScreen::hasProblem) ? "" : "✓ ") + verdict() + gaps;
             case NOT_JUDGED -> "? " + verdict();
@@ -388,13 +389,8 @@ public record RunScreen(Terminal terminal, Run run) {
         }
         long disturbed = count(cell -> cell.grade() == Grade.DISTURBED);
         if (disturbed > 0) {
-            boolean wereRetried = count(cell -> cell.grade() == Grade.DISTURBED && cell.tries() > 1) == disturbed;
-            text.append("; " + disturbed + (disturbed == 1 ? " was" : " were") + " disturbed and not judged (")
-                    .append(
-                            wereRetried
-                                    ? "retries did not help: stop other programs, or count it as missed with"
-                                            + " --fail-disturbed)"
-                                    : "--retries 2 runs it again, --fail-disturbed counts it as missed)");
+            text.append("; " + disturbed + (disturbed == 1 ? " was" : " were") + " disturbed and not judged")
+                    .append(" (stop other programs and run it again, or count it as missed with --fail-disturbed)");
         }
         text.append(notRun == 0 || notRun == cells.size() ? "" : "; " + notRun + " not run");
         for (CellStatus status : List.of(CellStatus.NOT_BUILT, CellStatus.NOT_HANDED_IN)) {

@@ -96,7 +96,8 @@ public final class Calibration {
                     test.tries(),
                     test.basis(),
                     test.replay(),
-                    test.maelstromVerdict()));
+                    test.maelstromVerdict(),
+                    List.of()));
         }
         return tests;
     }

@@ -322,6 +322,7 @@ final class IndexWriter {
         return """
             drop view if exists cells;
             drop view if exists runs;
+            drop view if exists faults;
             alter table cell add column "as text" text;
             update cell set "as text" = $column;
             alter table cell drop column $column;

@@ -61,9 +61,7 @@ final class FaultImpacts {
                 .flatMap(outage -> share(fault, outage).stream())
                 .toList();
         boolean isShared = faults.stream()
-                .filter(other -> !other.equals(fault)
-                        && !cutsNothing(other)
-                        && active(other).overlaps(active(fault)))
+                .filter(other -> !other.equals(fault) && active(other).overlaps(active(fault)))
                 .anyMatch(other -> down.stream().anyMatch(active(other)::overlaps));
         Damage damage = damage(fault);
         return new FaultImpact(
@@ -80,11 +78,6 @@ final class FaultImpacts {
 
     private Period active(FaultInterval fault) {
         return new Period(fault.startNanos(), fault.stopNanos(endNanos));
-    }
-
-    private static boolean cutsNothing(FaultInterval fault) {
-        Map<String, Set<String>> drops = ActiveFaults.grudge(fault.start().last());
-        return !drops.isEmpty() && drops.values().stream().allMatch(Set::isEmpty);
     }
 
     /** The part of an outage that counts for a fault. It lasts until the service is back, or a later fault takes over. */
@@ -106,9 +99,6 @@ final class FaultImpacts {
 
     private boolean countsFor(FaultInterval fault, Period outage) {
         Period active = active(fault);
-        if (cutsNothing(fault)) {
-            return false;
-        }
         boolean wasDown = outage.fromNanos() < active.fromNanos() - IN_FLIGHT_NANOS
                 || outage.fromNanos() == service.measured().fromNanos();
         if (wasDown) {

@@ -1,5 +1,7 @@
 package dev.glomers.runner.archive.results;
 
+import dev.glomers.bench.nemesis.FaultEffect;
+import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.result.TestResult;
 import dev.glomers.checkers.ResultMap;
 import dev.glomers.checkers.edn.Edn;
@@ -35,7 +37,25 @@ final class MetricsReader {
         MetricsReader reader = new MetricsReader();
         test.scene().ifPresent(reader::addHistory);
         test.verdict().ifPresent(verdict -> reader.addResults(verdict.results()));
+        reader.addFaults(test.faultEffects());
         return reader.byName();
+    }
+
+    private void addFaults(FaultEffects effects) {
+        List<FaultEffect> all = effects.all();
+        if (!all.isEmpty()) {
+            put(Metric.FAULT_TIME, Duration.ofMillis(effects.durationMs()));
+        }
+        for (FaultEffect effect : all) {
+            addCount(Metric.FAULT_MESSAGES, effect.messages());
+            addCount(Metric.FAULT_REQUESTS, effect.requests());
+        }
+    }
+
+    private void addCount(Metric metric, @Nullable Long count) {
+        if (count != null) {
+            metrics.merge(metric, count.doubleValue(), Double::sum);
+        }
     }
 
     private void addResults(Map<?, ?> results) {

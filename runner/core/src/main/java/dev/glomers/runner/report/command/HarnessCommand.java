@@ -51,15 +51,15 @@ record HarnessCommand(
                 nodeArguments);
     }
 
-    boolean isForMaelstrom(Supplier<List<String>> faults) {
+    boolean isForMaelstrom(Supplier<List<String>> features) {
         if (isSystem || Workloads.isOnlyOurs(test.get(2)) || flags.contains("--scenario")) {
             return false;
         }
         return IntStream.range(0, flags.size())
                 .filter(i -> flags.get(i).startsWith("--"))
                 .allMatch(i -> TestOption.of(flags.get(i).substring(2)).stream()
-                        .allMatch(
-                                option -> option.isInMaelstrom(i + 1 < flags.size() ? flags.get(i + 1) : "", faults)));
+                        .allMatch(option ->
+                                option.isInMaelstrom(i + 1 < flags.size() ? flags.get(i + 1) : "", features)));
     }
 
     /** @param cell the directory of the cell */

@@ -1,6 +1,5 @@
 package dev.glomers.runner.report.command;
 
-import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.runner.archive.Archive;
@@ -65,7 +64,7 @@ public record RerunCommands(String engine, String note, String glomers, String h
         ways.add(new RerunCommands(
                 "bench", "", glomers.apply("embedded"), harness.onBench(Archive.cellFolder(directory, cell.id()))));
         boolean wasMaelstrom = manifest.harness().startsWith("maelstrom");
-        if (harness.isForMaelstrom(Fault::labelsOfMaelstrom)) {
+        if (harness.isForMaelstrom(TestOption::featuresOfPatchedMaelstrom)) {
             ways.add(new RerunCommands("docker", NEEDS_IMAGE, glomers.apply("docker"), ""));
             String version = wasMaelstrom ? manifest.harness().replaceFirst("maelstrom ", "") : "0.2.4";
             String home = "Needs a Maelstrom " + version + " in MAELSTROM_HOME.";

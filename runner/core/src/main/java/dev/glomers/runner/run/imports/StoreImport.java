@@ -231,7 +231,8 @@ public record StoreImport(String experiment, List<Cell> cells, List<String> left
                         1,
                         null,
                         null,
-                        null)
+                        null,
+                        result.test().faultEffects().all())
                 .withBasis(result.test().basis())
                 .withStatedVerdict(result.stated());
         if (PackedStore.isFor(record)) {

@@ -2,6 +2,7 @@
 -- SQLite keeps the order of cross joins: it scans the tests once, and finds their runs by the keys.
 drop view if exists cells;
 drop view if exists runs;
+drop view if exists faults;
 -- A row for each planned test of each run.
 --
 -- - `experiment`, `run_id`, `run_started`, `engine`, `harness` and `git_commit` describe the run, as in the table `runs`.
@@ -29,3 +30,14 @@ create view cells as select run.experiment, run.run_id, run.started as run_start
 -- - `cells` counts all tests. `met` and `missed` count the tests with these grades, and `not_run` those that did not run.
 create view runs as select experiment, run_id, folder, question, engine, harness, git_commit, git_dirty, seed, started,
     ended, duration_s, cells, met, missed, not_run from run;
+
+-- A row for each kind of fault that struck in each test.
+--
+-- - `experiment`, `run_id` and `cell` identify the test, so you can write `cells natural join faults`.
+-- - `fault` is the name of the fault. It struck `times` times, and was in force for `duration_ms` in total.
+-- - `messages_hit` counts the messages that it dropped, delayed or duplicated, and `requests_hit` the requests that met a
+--   node that it had paused or killed. They are null if they do not apply, or were not counted.
+create view faults as select run.experiment, run.run_id, cell.cell, effect.value ->> 'fault' as fault,
+    effect.value ->> 'times' as times, effect.value ->> 'durationMs' as duration_ms,
+    effect.value ->> 'messages' as messages_hit, effect.value ->> 'requests' as requests_hit
+    from cell cross join run on run.run = cell.key cross join json_each(cell.fault_effects) as effect;

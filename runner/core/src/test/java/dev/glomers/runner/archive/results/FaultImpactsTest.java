@@ -108,7 +108,6 @@ final class FaultImpactsTest {
             start-loss              | [:shaped ["n1"] {:percent 20}]           | n1
             start-partition         | [:isolated {"n0" #{"n2"}, "n2" #{"n0"}}] | n0 n2
             start-partition-one-way | [:isolated {"n0" #{"n1"}, "n2" #{"n1"}}] | n1
-            start-partition         | [:isolated {"n0" #{}, "n1" #{}}]         | ''
             """)
     void aFaultNamesTheNodesThatItHit(String f, String result, String nodes) {
         nemesis(2000, f, result);

@@ -67,7 +67,8 @@ final class DockerRunCommandTest {
                 1,
                 null,
                 null,
-                null);
+                null,
+                List.of());
         return RerunCommands.of(cell, manifest, Path.of("/results/echo/1")).stream()
                 .filter(way -> (way.glomers() + way.harness()).contains("docker run"))
                 .toList();

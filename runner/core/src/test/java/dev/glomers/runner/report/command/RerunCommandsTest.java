@@ -79,7 +79,8 @@ final class RerunCommandsTest {
                 1,
                 null,
                 null,
-                null);
+                null,
+                List.of());
     }
 
     private static String harness(List<RerunCommands> ways, String engine) {

@@ -4,7 +4,6 @@ import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.hunt.Obligations;
 import dev.glomers.bench.input.PreparedTest;
-import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.result.EvidenceGap;
 import dev.glomers.bench.result.TestResult;
@@ -142,7 +141,7 @@ final class HuntObservations {
                 .filter(plan.faults().labels()::contains)
                 .toList();
         return plan
-                .tested(new FaultEffects(test.grading().result().test().historyOrEmpty()))
+                .tested(test.grading().result().test().faultEffects())
                 .missed(tried, plan.nodes().size())
                 .stream()
                 .map(missed -> notTested(

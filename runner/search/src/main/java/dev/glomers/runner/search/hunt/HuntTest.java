@@ -9,6 +9,7 @@ import dev.glomers.bench.input.PlanFlags;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultEffects;
+import dev.glomers.bench.nemesis.TestedFaults;
 import dev.glomers.bench.nemesis.avoid.FaultPattern;
 import dev.glomers.bench.nemesis.coverage.InjectionCounts;
 import dev.glomers.bench.plan.FaultPlan;
@@ -38,7 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 
 /**
@@ -199,7 +200,7 @@ public record HuntTest(
 
     /** The faults that have affected a node. If the test ended early and left no history, all of its faults may have. */
     List<String> faultsIn(TestResult result) {
-        return faultsIn(result, effects -> effects);
+        return faultsIn(result, TestedFaults::new);
     }
 
     /** Those of them that a pass says something about. */
@@ -207,17 +208,16 @@ public record HuntTest(
         return faultsIn(result, test.plan()::tested);
     }
 
-    private List<String> faultsIn(TestResult result, UnaryOperator<FaultEffects> counted) {
+    private List<String> faultsIn(TestResult result, Function<FaultEffects, TestedFaults> counted) {
         TestPlan plan = test.plan();
         List<String> faults = new ArrayList<>(plan.faults().labels());
         test.scenario().ifPresent(scenario -> faults.addAll(faultsOf(scenario)));
         List<String> missed = result.history().stream()
-                .flatMap(history ->
-                        counted
-                                .apply(new FaultEffects(history))
-                                .missed(faults, plan.nodes().size())
-                                .stream())
-                .map(FaultEffects.Missed::name)
+                .flatMap(history -> counted
+                        .apply(result.faultEffects())
+                        .missed(faults, plan.nodes().size())
+                        .stream())
+                .map(TestedFaults.Missed::name)
                 .toList();
         return faults.stream()
                 .distinct()
@@ -227,7 +227,7 @@ public record HuntTest(
 
     /** How often each fault took effect. A fault that the experiment could not even list is left out. */
     Map<String, Long> injectionsIn(TestResult result) {
-        FaultEffects effects = test.plan().tested(new FaultEffects(result.historyOrEmpty()));
+        TestedFaults effects = test.plan().tested(result.faultEffects());
         Map<String, Long> injections = new TreeMap<>();
         for (Fault fault : Fault.values()) {
             long count = effects.count(fault, test.plan().nodes().size());

@@ -2,7 +2,7 @@ package dev.glomers.bench.nemesis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.glomers.bench.nemesis.FaultEffects.Missed;
+import dev.glomers.bench.nemesis.TestedFaults.Missed;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.HistoryFile;
 import dev.glomers.checkers.picture.FaultKind;
@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-class FaultEffectsTest {
+class TestedFaultsTest {
     private static final int NODES = 3;
 
     private static History history(String ops) {
@@ -21,7 +21,7 @@ class FaultEffectsTest {
     }
 
     private static List<String> remarks(String ops, List<String> requested, int nodes) {
-        return new FaultEffects(history(ops))
+        return new TestedFaults(FaultEffects.ofSchedule(history(ops)))
                 .missed(requested, nodes).stream().map(Missed::text).toList();
     }
 
@@ -86,7 +86,8 @@ class FaultEffectsTest {
             leave           | {"n0" :not-supported}               | membership | 3 | false
             """)
     void anotherRunHelpsOnlyIfTheFaultIsPossible(String f, String outcome, String fault, int nodes, boolean isChance) {
-        List<Missed> missed = new FaultEffects(history(fault(f, outcome))).missed(List.of(fault), nodes);
+        List<Missed> missed =
+                new TestedFaults(FaultEffects.ofSchedule(history(fault(f, outcome)))).missed(List.of(fault), nodes);
 
         assertEquals(List.of(isChance), missed.stream().map(Missed::isChance).toList());
     }

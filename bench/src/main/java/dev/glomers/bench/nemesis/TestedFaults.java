@@ -1,0 +1,148 @@
+package dev.glomers.bench.nemesis;
+
+import dev.glomers.bench.nemesis.FaultDefinition.NoEffect;
+import dev.glomers.bench.sim.Seconds;
+import dev.glomers.checkers.history.ClientAssignment;
+import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.UnitFormat;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides from their {@link FaultEffects} which faults a valid verdict says something about. Jepsen's nemesis often draws
+ * a minority without any node, or a partition so short that no message meets it.
+ */
+public final class TestedFaults {
+
+    private final FaultEffects effects;
+    private final List<Op> ops;
+
+    /** Null if every kill that struck counts. */
+    private final @Nullable VictimWork work;
+
+    /** @param effects of a test by Maelstrom or the bench. Other Jepsen tests record faults in other forms */
+    public TestedFaults(FaultEffects effects) {
+        this(effects, null);
+    }
+
+    private TestedFaults(FaultEffects effects, @Nullable VictimWork work) {
+        this.effects = effects;
+        this.ops = List.copyOf(effects.scene().history().nemesisOps());
+        this.work = work;
+    }
+
+    /**
+     * The same without the kills that tested nothing, because no victim worked both before the kill and after its
+     * restart. Such a kill can still have caused a failure.
+     */
+    public TestedFaults withoutIdleKills(ClientAssignment clients) {
+        return new TestedFaults(effects, new VictimWork(effects.scene().history(), clients));
+    }
+
+    public FaultEffects effects() {
+        return effects;
+    }
+
+    /** A fault of {@code --nemesis} that was not tested, the reason with its fix, and whether another seed may test it. */
+    public record Missed(String name, Sentences why, boolean isChance) {
+        public String text() {
+            return why.text();
+        }
+    }
+
+    /** How often a fault struck, or 0 if it was not tested. The number of nodes is the largest integer if it is unknown. */
+    public long count(Fault fault, int nodes) {
+        if (fault == Fault.KILL && work != null) {
+            return countKills((kill, node) -> work.precedes(kill, node) && work.followsRestart(kill, node, ops));
+        }
+        // A single node has links with its clients, but no peers.
+        boolean isPossible = nodes > 1 || fault.reach() == FaultReach.NODES || fault.reach() == FaultReach.LINKS;
+        return isPossible && !hadNoChance(fault) ? effects.times(fault) : 0;
+    }
+
+    /** Nodes that exchange no messages are immune to the faults of the network, so such a fault need not meet any. */
+    private boolean hadNoChance(Fault fault) {
+        boolean couldMeetAny = fault.haltsNodes() || effects.traffic().betweenNodes() > 0;
+        return couldMeetAny && effects.times(fault) > 0 && effects.of(fault).metNothing();
+    }
+
+    /** The number of kills with a victim for which this holds. */
+    private long countKills(BiPredicate<Op, String> holds) {
+        return ops.stream()
+                .filter(op -> FaultHits.count(Fault.KILL, op) > 0)
+                .filter(kill -> FaultHits.nodesHit(Fault.KILL, kill).stream().anyMatch(node -> holds.test(kill, node)))
+                .count();
+    }
+
+    /** Those of the faults with these names that never took effect. */
+    public List<Missed> missed(Collection<String> faults, int nodes) {
+        return faults.stream()
+                .flatMap(label -> Fault.of(label).stream())
+                .filter(fault -> count(fault, nodes) == 0)
+                .map(fault -> explain(fault, nodes))
+                .toList();
+    }
+
+    private Missed explain(Fault fault, int nodes) {
+        if (nodes <= 1 && fault.reach() != FaultReach.NODES) {
+            return missed(fault, new Sentences(" needs more than one node", "test with two nodes or more"), false);
+        }
+        if (fault == Fault.KILL && work != null && countKills((kill, node) -> true) > 0) {
+            return explainIdleKills(work);
+        }
+        if (hadNoChance(fault)) {
+            return explainNoChance(fault);
+        }
+        List<Op> completions = new ArrayList<>();
+        // The nemesis runs one op at a time, so every second op is a completion.
+        for (int i = 1; i < ops.size(); i += 2) {
+            if (ops.get(i).f().equals(fault.begins())) {
+                completions.add(ops.get(i));
+            }
+        }
+        if (completions.isEmpty()) {
+            return missed(fault, new Sentences(" was requested but never began", "test for longer"), true);
+        }
+        NoEffect why = FaultDefinition.of(fault).explainNoEffect(completions).orElse(null);
+        if (why == null) {
+            String cause = " began " + Plural.of(completions.size(), "time") + " but never affected a node";
+            return missed(fault, new Sentences(cause, "test for longer, or with another seed"), true);
+        }
+        String beginning = why.reason().cause().isEmpty() ? " had no effect" : " had no effect: ";
+        return missed(fault, why.reason().after(beginning), why.isChance());
+    }
+
+    private Missed explainNoChance(Fault fault) {
+        String what = fault.haltsNodes()
+                ? "no request or message met a paused node"
+                : FaultEffect.verb(fault) + " no message, although the nodes exchanged "
+                        + UnitFormat.count(effects.traffic().betweenNodes());
+        String cause = " was not tested: it was in force for "
+                + Seconds.gap(TimeUnit.MILLISECONDS.toNanos(effects.of(fault).durationMs())) + ", and " + what;
+        return missed(
+                fault,
+                Sentences.withHint(cause, "test for longer, at a higher rate, or with nemesis-timing: regular"),
+                true);
+    }
+
+    private Missed explainIdleKills(VictimWork work) {
+        Sentences why = countKills(work::precedes) == 0
+                ? new Sentences(
+                        "no killed node had served a request before its kill",
+                        "let clients work first, with a longer nemesis-warmup or a higher rate")
+                : new Sentences(
+                        "no killed node served requests both before its kill and after a restart",
+                        "test for longer, or with a shorter nemesis-interval");
+        return new Missed(Fault.KILL.label(), why.after("The fault kill was not tested: "), true);
+    }
+
+    private static Missed missed(Fault fault, Sentences advice, boolean isChance) {
+        return new Missed(fault.label(), advice.after("The fault " + fault.label()), isChance);
+    }
+}
