@@ -45,7 +45,7 @@
   (try
     ; Only tests with these faults load them.
     (when known-release?
-      (require 'glomers.network 'glomers.nodes))
+      (require 'glomers.network 'glomers.nodes 'glomers.timing))
     (or (some-> (problem-of-release) list)
         (seq (doall (concat (keep problem-of-wrapped (distinct @wrapped)) (keep problem-of-deferred @deferred))))
         (some-> (problem-of-partitions) list))

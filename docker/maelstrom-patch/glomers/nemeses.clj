@@ -1,7 +1,8 @@
 (ns glomers.nemeses
-  "Adds our faults to the option --nemesis. A test loads the code of only those faults that it has."
+  "Adds our faults to the option --nemesis, and the options for their schedule. A test loads the code of only those faults that it has."
   (:require [clojure.string :as string]
-            [glomers.patching :refer [wrap!]]))
+            [glomers.patching :refer [wrap!]]
+            [glomers.schedules :as schedules]))
 
 (def ^:private of-network [:partition-one-way :duplicate :loss :slow])
 (def ^:private of-nodes [:pause :kill])
@@ -14,12 +15,31 @@
   "The specification of --nemesis for tools.cli. Glomers reads its message to learn the faults: see the class Maelstrom."
   [[short-flag long-flag help & {:as settings}]]
   (let [faults  (concat @(resolve 'maelstrom.core/nemeses) additions)
-        message (str "Must be one of " (listed faults) "\nThe patch of Glomers adds " (listed additions))]
+        message (str "Must be one of " (listed faults) "\nThe patch of Glomers adds " (listed additions)
+                     "\nIt also adds the options nemesis-timing, partition-shape")]
     (into [short-flag long-flag help] cat (assoc settings :validate [#(every? (set faults) %) message]))))
+
+(def ^:private added-options
+  [[nil "--nemesis-timing NAME" "Whether faults come at random or at regular times"
+    :validate [#{"clock" "regular"} "Must be clock or regular"]]
+   [nil "--partition-shape NAME" "How each partition divides the nodes"
+    :validate [schedules/shapes (str "Must be one of " (listed (keys schedules/shapes)))]]])
 
 (wrap! 'maelstrom.core 'opt-spec
        (fn [options]
-         (mapv #(if (= "--nemesis FAULTS" (second %)) (with-additions %) %) options)))
+         (into (mapv #(if (= "--nemesis FAULTS" (second %)) (with-additions %) %) options) added-options)))
+
+; Maelstrom passes only two of the test's options on to its nemesis.
+(def ^:private ^:dynamic *test* nil)
+
+(wrap! 'maelstrom.core 'maelstrom-test
+       (fn [create]
+         (fn [{faults :nemesis :as options}]
+           (if (empty? faults)
+             (create options)
+             (binding [*test* options]
+               (require 'glomers.effects)
+               (assoc (create options) :faults faults))))))
 
 (defn- call [function & arguments]
   (apply (requiring-resolve function) arguments))
@@ -28,7 +48,14 @@
 (wrap! 'maelstrom.nemesis 'package
        (fn [released]
          (fn [{:keys [faults interval] :as options}]
-           (let [options (cond-> options (some faults of-nodes) (assoc :db (call 'glomers.nodes/database)))]
-             (call 'jepsen.nemesis.combined/compose-packages
-                   (cons (released options)
-                         (mapv #(call 'glomers.network/package % interval) (filter faults of-network))))))))
+           (let [shape   (schedules/shapes (:partition-shape *test*))
+                 options (cond-> options
+                           shape                  (assoc :partition {:targets [shape]})
+                           (some faults of-nodes) (assoc :db (call 'glomers.nodes/database)))
+                 create  (fn []
+                           (call 'jepsen.nemesis.combined/compose-packages
+                                 (cons (released options)
+                                       (mapv #(call 'glomers.network/package % interval) (filter faults of-network)))))]
+             (if *test*
+               (call 'glomers.timing/package create *test*)
+               (create))))))

@@ -3,32 +3,18 @@
 
   Maelstrom's own flaky! would also drop the messages of clients, and its slow! multiplies the latency, which may be 0."
   (:require [glomers.behaviours :as behaviours]
+            [glomers.effects :as effects]
             [glomers.patching :refer [wrap!]]
             [glomers.seeds :as seeds]
             [jepsen.generator :as gen]
             [jepsen.nemesis :as nemesis]
             [jepsen.nemesis.combined :as combined]
             [maelstrom.net :as net])
-  (:import (clojure.lang IDeref)
-           (java.util Queue)
+  (:import (java.util Queue)
            (java.util.concurrent PriorityBlockingQueue)))
-
-; A one-way partition is kept apart from Maelstrom's partitions, so that the end of one does not heal the other.
-(def ^:private grudge (atom {}))
 
 ; The faults among duplicate, loss and slow that are on. They apply in this order, as on the simulator.
 (def ^:private shapers (atom (sorted-map)))
-
-; Maelstrom looks at its partitions when it has taken a message from the queue, which can be long after the call.
-(wrap! 'maelstrom.net 'recv!
-       (fn [receive]
-         (fn [network node timeout-ms]
-           (receive (reify IDeref
-                      (deref [_]
-                        (if-let [senders (@grudge node)]
-                          (update-in @network [:partitions node] concat senders)
-                          @network)))
-                    node timeout-ms))))
 
 (defn- hits? [{:keys [nodes targets]} {:keys [src dest]}]
   (and (nodes src) (nodes dest) (not= src dest) (or (targets src) (targets dest))))
@@ -46,6 +32,10 @@
                              (behaviours/arrivals times fault behaviour random another))
                            [(:deadline envelope)]
                            hitting)]
+      (cond (empty? times) (effects/count! :loss)
+            (next times)   (effects/count! :duplicate))
+      (when (and (seq times) (some #(= :slow (:fault %)) hitting))
+        (effects/count! :slow))
       (run! #(.add queue (assoc envelope :deadline %)) times)
       network)))
 
@@ -60,9 +50,9 @@
   "Returns the functions that begin and end the fault. Each returns the value of the completed op."
   []
   {:begin (fn [test value]
-            [:isolated (reset! grudge (behaviours/one-way-grudge (shuffle (:nodes test)) value))])
+            [:isolated (reset! effects/one-way-grudge (behaviours/one-way-grudge (shuffle (:nodes test)) value))])
    :end   (fn []
-            (reset! grudge {})
+            (reset! effects/one-way-grudge {})
             :network-healed)})
 
 (defn- shaper

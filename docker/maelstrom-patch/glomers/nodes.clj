@@ -1,6 +1,7 @@
 (ns glomers.nodes
   "The faults kill and pause. Jepsen's own nemesis draws them, and this database carries them out."
-  (:require [glomers.launch :refer [launch! lives]]
+  (:require [glomers.effects :as effects]
+            [glomers.launch :refer [launch! lives]]
             [glomers.patching :refer [wrap!]]
             [glomers.processes :as processes]
             [glomers.seeds :as seeds]
@@ -51,6 +52,7 @@
         init-client           (client/open! net)]
     (try
       (replace-queue! net init-client node (:nodes test))
+      (swap! effects/halted dissoc node)
       (launch! options)
       (let [response (try (client/recv! init-client init-timeout-ms) (catch ExceptionInfo _timeout nil))]
         (cond (= "init_ok" (:type (:body response))) :started
@@ -61,6 +63,7 @@
 
 (defn- change-pause! [node signal state]
   (note! node :state state, :was-paused? true)
+  (swap! effects/halted assoc node (when (= :paused state) :pause))
   (processes/signal! (@lives node) signal))
 
 ; A test may end during a fault, and Maelstrom's own function reports each node that is not running as crashed. So it gets only
@@ -129,7 +132,7 @@
     db/Kill
     (kill! [_ _ node]
       (case (state-of node)
-        (:running :paused) (do (end-life! node) :killed)
+        (:running :paused) (do (swap! effects/halted assoc node :kill) (end-life! node) :killed)
         :not-running))
     (start! [_ test node]
       (case (state-of node)

@@ -70,7 +70,9 @@
   (let [numbers (stream [fault :schedule])]
     (update (drawing numbers create) :generator #(some-> % (SeededGenerator. (.nextLong numbers))))))
 
-(def ^:private sides (atom nil))
+(def sides
+  "The random numbers that choose the nodes on each side of a partition."
+  (atom nil))
 
 ; The times and the shapes of the partitions.
 (wrap! 'jepsen.nemesis.combined 'partition-package
