@@ -1,27 +1,48 @@
-# Four designs of broadcast side by side, then node counts × latencies × nemeses with the best example node for three workloads,
-# and then each family of challenges under each fault.
-# Three values show the shape of a curve, and repeats tell an effect from noise. Maelstrom can run every test, too.
-question: Gossip, relays, a tree or epochs? What do node count and latency cost, and what does each fault do?
+# Broadcast at each node count and latency under each nemesis, its designs side by side, two other workloads, and then each
+# family of challenges under each fault. Repeats tell an effect from noise. Maelstrom can run every test, too.
+question: What do node count, latency and each fault cost? Gossip, relays, a tree or epochs?
 
 # The rate and the clients are totals, so more nodes bring no more load, and slow responses leave enough clients for the rate.
-options: {rate: 25, concurrency: 30, time-limit: 15, nemesis-interval: 3}
+# With the regular timing, each test spends half of its time under its fault, whatever its seed.
+options: {rate: 25, concurrency: 30, time-limit: 8, nemesis-interval: 2, nemesis-timing: regular}
 matrix:
   node-count: [3, 5, 7]
-  latency: [10, 50, 100]
+  latency: [10, 100]
   nemesis: [none, partition]
 repeats: 3
 
 cases:
+  # The three axes, crossed. Gossip survives a kill only if it stores its values.
+  - name: broadcast
+    workload: broadcast
+    node: {program: broadcast, args: {strategy: gossip, keep-in: storage}}
+    matrix:
+      nemesis: &each-nemesis [none, partition, partition-one-way, loss, duplicate, slow, pause, kill]
+    expectations: {lost-count: "= 0"}
+
   # Delta gossip, without and with relays, against a tree and epochs, up to the 25 nodes and at the latency of the challenges 3d and 3e.
   - name: designs
     workload: broadcast
     node: broadcast
-    options: {rate: 50, concurrency: 25}
+    options: {rate: 50, concurrency: 25, time-limit: 4}
     matrix:
       strategy: [gossip, relay, tree, epoch]
-      node-count: [5, 15, 25]
+      node-count: [5, 25]
       latency: [100]
     repeats: 5
+    expectations: {lost-count: "= 0"}
+
+  # Relays can only help if the partition leaves a path.
+  - name: shapes
+    workload: broadcast
+    node: broadcast
+    options: {rate: 50, concurrency: 25}
+    matrix:
+      strategy: [gossip, relay]
+      node-count: [5]
+      latency: [100]
+      nemesis: [partition]
+      partition-shape: [halves, bridge]
     expectations: {lost-count: "= 0"}
 
   # Maelstrom gives each key of lin-kv two clients per node. So 3, 5 and 7 nodes have 5, 3 and 2 keys at a time, and
@@ -30,11 +51,6 @@ cases:
     workload: lin-kv
     # Clients wait for 1 s, and a write takes 0.6 s at the highest latency. That leaves little time to wait for an election.
     node: {program: lin-kv, args: {strategy: raft, leader-timeout: 250ms}}
-
-  - name: broadcast
-    workload: broadcast
-    node: {program: broadcast, args: {strategy: epoch}}
-    expectations: {lost-count: "= 0"}
 
   - name: g-counter
     workload: g-counter
@@ -45,13 +61,12 @@ cases:
     name: faults-ids
     workload: unique-ids
     node: unique-ids
-    # A naive design must fail with practically every seed. That takes many short faults, and enough clients to go on
-    # while some wait 5 s for a node that was killed.
-    options: {rate: 15, time-limit: 10, nemesis-interval: 1}
+    # There are enough clients to go on while some wait 5 s for a node that was killed.
+    options: {rate: 15, time-limit: 6, nemesis-interval: 1}
     matrix:
       node-count: [3]
       latency: [10]
-      nemesis: [none, partition, partition-one-way, loss, duplicate, slow, pause, kill]
+      nemesis: *each-nemesis
     repeats: 2
 
   - <<: *faults
@@ -81,22 +96,22 @@ cases:
     # Raft must elect a leader within the second between two faults.
     node: {program: lin-kv, args: {strategy: raft, election-timeout: 300ms, heartbeat-interval: 100ms, leader-timeout: 250ms}}
     # With few keys, each gets enough ops for a cas to succeed.
-    options: {rate: 40, concurrency: 18, time-limit: 10, nemesis-interval: 1}
+    options: {rate: 40, concurrency: 18, time-limit: 6, nemesis-interval: 1}
 
-  # Two designs that must fail, which shows that the faults take effect and that the checkers notice.
-  # Each node counts its ids in memory, and starts again from 0 after a kill.
+  # Under each fault, at least one of these two designs must fail. That shows that the fault works, and that the checkers notice.
+  # The nodes pass a lease on a counter around, and a node that has waited too long takes it.
   - <<: *faults
     name: faults-naive-ids
-    node: {program: unique-ids, args: {strategy: naive}}
+    node: {program: unique-ids, args: {strategy: lease}}
+    options: {rate: 60, time-limit: 6, nemesis-interval: 1}
     expectations:
-      - {when: {nemesis: kill}, verdict: invalid, failure: duplicate-id}
+      - {when: {nemesis: [partition, partition-one-way, loss, slow, pause, kill]}, verdict: invalid, failure: duplicate-id}
 
   # Each node sends each add to the others once, and they count every message that arrives.
   - <<: *faults
     name: faults-naive-counter
     workload: g-counter
     node: {program: g-counter, args: {strategy: naive}}
-    # Even the mildest loss must hit some of its messages.
-    options: {rate: 60, concurrency: 15, time-limit: 10, nemesis-interval: 1}
+    options: {rate: 60, concurrency: 15, time-limit: 6, nemesis-interval: 1}
     expectations:
       - {when: {nemesis: [partition, partition-one-way, loss, duplicate, kill]}, verdict: invalid, failure: wrong-sum}

@@ -12,39 +12,42 @@ import java.util.List;
  *
  * <p>An id consists of the node's id, a random tag, and a counter. The node draws the tag when it starts, so a
  * restarted node doesn't repeat its old ids. Ids contain no time, so a clock that is set back does no harm. The
- * strategy {@code naive} leaves the tag out, and is wrong on purpose.
+ * strategy {@code naive} leaves the tag out, and is wrong on purpose. So is {@link LeasedIds}.
  *
  * @see <a href="https://github.com/jepsen-io/maelstrom/blob/main/doc/workloads.md#workload-unique-ids">workload
  *     unique-ids</a>
  */
 public final class UniqueIds implements Protocol {
     private static final Parameter<Strategy> STRATEGY = Parameter.choice(
-            "strategy", Strategy.TAGGED, "whether ids have a random tag; naive repeats its ids after a kill");
+            "strategy",
+            Strategy.TAGGED,
+            "how ids are made; naive repeats them after a kill, and lease if a node is late");
 
     public static final Program PROGRAM = new Program(
             "unique-ids",
             "Generates unique ids.",
             List.of(STRATEGY),
-            arguments -> new UniqueIds(arguments.get(STRATEGY)));
+            arguments -> arguments.get(STRATEGY) == Strategy.LEASE
+                    ? LeasedIds::new
+                    : new UniqueIds(arguments.get(STRATEGY) == Strategy.TAGGED));
 
     private enum Strategy {
         TAGGED,
-        NAIVE
+        NAIVE,
+        LEASE
     }
 
-    private final Strategy strategy;
+    private final boolean isTagged;
     private long next;
 
-    private UniqueIds(Strategy strategy) {
-        this.strategy = strategy;
+    private UniqueIds(boolean isTagged) {
+        this.isTagged = isTagged;
     }
 
     @Override
     public void start(Node node) {
-        String prefix = switch (strategy) {
-            case TAGGED -> node.id() + "-" + Long.toUnsignedString(node.random().nextLong(), Character.MAX_RADIX) + "-";
-            case NAIVE -> node.id() + "-";
-        };
+        String tag = isTagged ? Long.toUnsignedString(node.random().nextLong(), Character.MAX_RADIX) + "-" : "";
+        String prefix = node.id() + "-" + tag;
         node.on(
                 "generate",
                 request -> node.reply(request, Json.body("generate_ok").put("id", prefix + next++)));
