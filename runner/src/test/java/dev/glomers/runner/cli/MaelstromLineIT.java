@@ -39,6 +39,7 @@ final class MaelstromLineIT {
         lein run test -w echo --bin a serve -- --fast           | test --workload=echo --node=./a -- serve --fast    | 1
         maelstrom test -w kafka --bin a –-nemesis partition     | test --workload=kafka --node=./a --nemesis=partition | 1
         test -w echo --bin a --rate 1 --rate 2                  | test --workload=echo --node=./a --rate=2           | 1
+        test -w echo --bin a --rat 5                            | test --workload=echo --node=./a --rat -- 5         | 0
         test echo --node ./a -- --bin b                         | test echo --node ./a -- --bin b                    | 0
         run --maelstrom /opt/maelstrom test                     | run --maelstrom /opt/maelstrom test                | 0
         """)

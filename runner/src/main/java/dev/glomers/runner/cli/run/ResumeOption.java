@@ -116,7 +116,11 @@ final class ResumeOption {
             throw unfinished.isEmpty()
                     ? new UserError(
                             "--resume: found no unfinished " + candidates.kind() + " of " + candidates.experiment()
-                                    + "\n    start one without --resume; --resume=auto does that by itself")
+                                    + "\n    start one without --resume; --resume=auto does that by itself"
+                                    + (candidates.kind().equals("run")
+                                            ? "\n    to add repeats to a finished one: glomers run --resume "
+                                                    + candidates.experiment() + "/RUN-ID --repeats N"
+                                            : ""))
                     : candidates.differs(unfinished.get(0));
         }
         return same;

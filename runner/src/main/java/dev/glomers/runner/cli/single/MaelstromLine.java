@@ -117,7 +117,13 @@ public final class MaelstromLine {
         if (!flags.containsKey(WORKLOAD)) {
             words.add(positional.isEmpty() ? WORKLOAD + "=" + TestDraft.DEFAULT_WORKLOAD : positional.remove(0));
         }
-        if (!positional.isEmpty()) {
+        // After an unknown flag, such a word is probably its value.
+        boolean areFlagsKnown = command.optionsMap()
+                .keySet()
+                .containsAll(flags.values().stream()
+                        .map(flag -> flag.split("=", 2)[0])
+                        .toList());
+        if (!positional.isEmpty() && areFlagsKnown) {
             warnings.accept(
                     "As in Maelstrom, these words go to the node as its arguments: " + ShellWords.join(positional));
         }
