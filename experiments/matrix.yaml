@@ -6,7 +6,7 @@ question: What do node count, latency and each fault cost? Gossip, relays, a tre
 # With the regular timing, each test spends half of its time under its fault, whatever its seed.
 options: {rate: 25, concurrency: 30, time-limit: 8, nemesis-interval: 2, nemesis-timing: regular}
 matrix:
-  node-count: [3, 5, 7]
+  node-count: [3, 7]
   latency: [10, 100]
   nemesis: [none, partition]
 repeats: 3
@@ -17,8 +17,10 @@ cases:
     workload: broadcast
     node: {program: broadcast, args: {strategy: gossip, keep-in: storage}}
     matrix:
+      node-count: [3, 5, 7]
       nemesis: &each-nemesis [none, partition, partition-one-way, loss, duplicate, slow, pause, kill]
     expectations: {lost-count: "= 0"}
+    report: {metrics: [stable-latency.p95], by: nemesis}
 
   # Delta gossip, without and with relays, against a tree and epochs, up to the 25 nodes and at the latency of the challenges 3d and 3e.
   - name: designs
@@ -31,6 +33,7 @@ cases:
       latency: [100]
     repeats: 5
     expectations: {lost-count: "= 0"}
+    report: {metrics: [msgs-per-op, stable-latency.p95], by: strategy}
 
   # Relays can only help if the partition leaves a path.
   - name: shapes
@@ -44,17 +47,20 @@ cases:
       nemesis: [partition]
       partition-shape: [halves, bridge]
     expectations: {lost-count: "= 0"}
+    report: {metrics: [stable-latency.p95], by: strategy}
 
-  # Maelstrom gives each key of lin-kv two clients per node. So 3, 5 and 7 nodes have 5, 3 and 2 keys at a time, and
+  # Maelstrom gives each key of lin-kv two clients per node. So 3 and 7 nodes have 5 and 2 keys at a time, and
   # 7 nodes use 28 of the clients.
   - name: lin-kv
     workload: lin-kv
     # Clients wait for 1 s, and a write takes 0.6 s at the highest latency. That leaves little time to wait for an election.
     node: {program: lin-kv, args: {strategy: raft, leader-timeout: 250ms}}
+    report: {metrics: [op-latency.p50], by: latency}
 
   - name: g-counter
     workload: g-counter
     node: {program: g-counter, args: {strategy: crdt}}
+    report: {metrics: [msgs-per-op], by: node-count}
 
   # Six designs that survive all seven faults. All but the first exchange messages, so the network's faults reach them.
   - &faults
