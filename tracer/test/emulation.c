@@ -35,6 +35,7 @@ static uint64_t draw(uint64_t limit) { return next_random(&state) % limit; }
 // Zeros and small bytes make displacements that stay within the data.
 static void draw_instruction(unsigned char *code) {
     for (int i = 0; i < MAX_INSTRUCTION_SIZE; i++) code[i] = draw(2) ? 0 : draw(2) ? 8 : draw(256);
+    if (!draw(8)) *code++ = 0x66;
     if (draw(2)) *code++ = 0x40 + draw(16);
     if (!draw(4)) *code++ = 0x0f;
     fill_random(&state, (char *) code, 2);
@@ -61,6 +62,8 @@ int main(void) {
     unsigned char *code = mmap((void *) CODE_ADDRESS, 4096, PROT_READ | PROT_WRITE | PROT_EXEC,
                                MAP_SHARED | MAP_ANONYMOUS | MAP_FIXED, -1, 0);
     fill_random(&state, emulated_data, DATA_SIZE);
+    // Returns and indirect calls need addresses in memory.
+    for (int i = 0; i < DATA_SIZE; i += 16) memset(emulated_data + i + 4, 0, 4);
     char *data = memcpy(code + (DATA_ADDRESS - CODE_ADDRESS), emulated_data, DATA_SIZE);
     pid_t child = fork();
     if (!child) return ptrace(PTRACE_TRACEME, 0, 0, 0) || raise(SIGSTOP);

@@ -18,6 +18,6 @@ struct emulated_memory {
 };
 
 // Changes the registers and the memory exactly as the instruction would. Returns false, with the registers as they
-// were, if the thread has to execute it.
+// were, if the thread has to execute it. The thread must not have a shadow stack.
 bool emulate_instruction(const unsigned char code[MAX_INSTRUCTION_SIZE], struct registers *r,
                          const struct emulated_memory *memory);

@@ -1,6 +1,7 @@
 // Follows threads with breakpoints and single steps. follow.h describes the interface.
 #include "races/follow.h"
 
+#include "base/proc.h"
 #include "core/breakpoints.h"
 #include "core/events.h"
 #include "core/memory.h"
@@ -25,6 +26,7 @@ static struct follower {
     uint64_t held_address;    // It was preempted here, so its next arrival does not count again.
     bool is_held;             // It has had no turn since.
     struct caller_search callers;
+    enum { UNKNOWN, ABSENT, PRESENT } shadow_stack;
 } followers[MAX_THREADS];
 
 static struct follower *follower_of(const struct thread *t) {
@@ -127,6 +129,17 @@ static const struct preemption *arrive(struct thread *t, struct follower *f, uin
     return NULL;
 }
 
+// An emulated call would be missing from a shadow stack, and its return would fault. A program enables that stack
+// before it has a second thread.
+static bool has_shadow_stack(struct follower *f) {
+    if (f->shadow_stack == UNKNOWN) {
+        char status[8192];
+        bool is_read = read_proc(status, sizeof status, "%d/status", f->tid);
+        f->shadow_stack = is_read && !strstr(status, "x86_Thread_features:\tshstk") ? ABSENT : PRESENT;
+    }
+    return f->shadow_stack == PRESENT;
+}
+
 // Single-steps a thread from a breakpoint until it may run at full speed. Returns the preemption that it has reached
 // instead, or null. The breakpoints are off meanwhile, and the steps look for their addresses.
 static const struct preemption *step_on(struct probe *p, struct follower *f) {
@@ -140,7 +153,7 @@ static const struct preemption *step_on(struct probe *p, struct follower *f) {
         if (preemption) return preemption;
         // The first step is a real one, which shows a pending signal, and clears what the breakpoint has left in the
         // flags.
-        p->may_emulate = !is_first;
+        p->may_emulate = !is_first && !has_shadow_stack(f);
         if (take_step(p, &taken)) {
             observe(f, &taken);
         } else if (p->is_diverted) {
