@@ -14,19 +14,32 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * A type of request, and the schema of its reply. Additional fields are an error, as in Maelstrom.
- *
- * @param reply the fields of the reply, without {@code type}, {@code in_reply_to} and {@code msg_id}
- * @param definiteErrors codes of errors after which the op has definitely failed, besides those of Maelstrom
- */
-public record Rpc(String type, String replyType, Map<String, Schema> reply, Set<Long> definiteErrors) {
+/** A type of request, and the schema of its reply. Additional fields are an error, as in Maelstrom. */
+public final class Rpc {
     private static final String MSG_ID = "msg_id";
     private static final String IN_REPLY_TO = "in_reply_to";
 
-    public Rpc {
-        reply = Collections.unmodifiableMap(new LinkedHashMap<>(reply));
-        definiteErrors = Collections.unmodifiableSet(new LinkedHashSet<>(definiteErrors));
+    private final String type;
+    private final String replyType;
+    private final Map<String, Schema> reply;
+    private final Set<Long> definiteErrors;
+
+    /** All fields of the reply. */
+    private final Map<String, Schema> form = new LinkedHashMap<>();
+
+    /**
+     * @param reply the fields of the reply, without {@code type}, {@code in_reply_to} and {@code msg_id}
+     * @param definiteErrors codes of errors after which the op has definitely failed, besides those of Maelstrom
+     */
+    public Rpc(String type, String replyType, Map<String, Schema> reply, Set<Long> definiteErrors) {
+        this.type = type;
+        this.replyType = replyType;
+        this.reply = Collections.unmodifiableMap(new LinkedHashMap<>(reply));
+        this.definiteErrors = new LinkedHashSet<>(definiteErrors);
+        form.put("type", Schema.exactly(replyType));
+        form.putAll(reply);
+        form.put(MSG_ID, Schema.INT);
+        form.put(IN_REPLY_TO, Schema.INT);
     }
 
     /** A request whose reply has its type with {@code _ok} at the end. */
@@ -42,6 +55,18 @@ public record Rpc(String type, String replyType, Map<String, Schema> reply, Set<
     /** A request whose reply has one field. */
     public static Rpc of(String type, String field, Schema schema) {
         return new Rpc(type, Map.of(field, schema));
+    }
+
+    public String type() {
+        return type;
+    }
+
+    public String replyType() {
+        return replyType;
+    }
+
+    public Map<String, Schema> reply() {
+        return reply;
     }
 
     /** What a node's reply means for the request. */
@@ -68,7 +93,6 @@ public record Rpc(String type, String replyType, Map<String, Schema> reply, Set<
 
     /** Explains what is wrong with the body of a reply, in Maelstrom's words. Empty if it is correct. */
     public Optional<String> explainMalformed(String dest, ObjectNode request, ObjectNode body) {
-        Map<String, Schema> form = form();
         Map<Keyword, Object> problems = problems(form, body);
         if (problems.isEmpty()) {
             return Optional.empty();
@@ -82,15 +106,6 @@ public record Rpc(String type, String replyType, Map<String, Schema> reply, Set<
                 + "\n\nThis is malformed because:\n\n"
                 + Edn.pretty(problems)
                 + "\n\nSee doc/protocol.md for more guidance.");
-    }
-
-    private Map<String, Schema> form() {
-        Map<String, Schema> form = new LinkedHashMap<>();
-        form.put("type", Schema.exactly(replyType));
-        form.putAll(reply);
-        form.put(MSG_ID, Schema.INT);
-        form.put(IN_REPLY_TO, Schema.INT);
-        return form;
     }
 
     private static Map<Keyword, Object> problems(Map<String, Schema> form, ObjectNode body) {

@@ -1,9 +1,11 @@
 package dev.glomers.bench.process;
 
 import dev.glomers.bench.sim.QuotedOutput;
+import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Reads lines of bytes. Splits long ones, so that no node can fill the memory. */
@@ -33,6 +35,22 @@ public final class LineSplitter {
      * {@link #unended}.
      */
     public byte @Nullable [] next() throws IOException {
+        if (!fill()) {
+            return null;
+        }
+        // Most lines are in the buffer as a whole.
+        int limit = Math.min(end, position + maxLineBytes);
+        for (int i = position; i < limit; i++) {
+            if (buffer[i] == '\n') {
+                byte[] line = Arrays.copyOfRange(buffer, position, i);
+                position = i + 1;
+                return line;
+            }
+        }
+        return nextInParts();
+    }
+
+    private byte[] nextInParts() throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         while (fill()) {
             int from = position;
@@ -52,7 +70,7 @@ public final class LineSplitter {
             unended = new Unended(
                     line.size(), before.bytes == 0 ? QuotedOutput.of(line.toByteArray()) : before.beginning);
         }
-        return line.size() == 0 ? null : line.toByteArray();
+        return line.toByteArray();
     }
 
     /** The unfinished line. Can be called from any thread. */
@@ -66,7 +84,21 @@ public final class LineSplitter {
             return true;
         }
         position = 0;
-        end = Math.max(0, in.read(buffer));
+        end = Math.max(0, in.read(buffer, 0, awaitBytes()));
         return end > 0;
+    }
+
+    /**
+     * Returns how many bytes to ask for. The streams of a process are buffered, and follow each short read with two more
+     * system calls to look for further bytes. Skipping after a mark makes them read once, and tells how much has come.
+     */
+    private int awaitBytes() throws IOException {
+        if (!(in instanceof BufferedInputStream)) {
+            return BUFFER_BYTES;
+        }
+        in.mark(BUFFER_BYTES);
+        int count = (int) in.skip(BUFFER_BYTES);
+        in.reset();
+        return count;
     }
 }

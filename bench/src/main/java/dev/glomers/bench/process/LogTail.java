@@ -17,6 +17,7 @@ import java.util.Optional;
 public final class LogTail {
     private static final int EXCERPT_LINES = 8;
     private static final int LINES_AFTER_STACK = 3;
+    private static final int BATCH_LENGTH = 1 << 15;
 
     /** As many lines as Maelstrom keeps. */
     private final RecentLines recent = new RecentLines(32, 500);
@@ -24,36 +25,46 @@ public final class LogTail {
     private final Panics panics = new Panics();
     private final LoggedAssertions assertions = new LoggedAssertions();
 
-    public void add(String written) {
+    /** The lines that have not been searched yet. A batch is faster than a line after each step of a node. */
+    private final List<String> unsearched = new ArrayList<>();
+
+    private long unsearchedLength;
+
+    public synchronized void add(String written) {
         String line = Secrets.maskOutput(written);
         recent.add(line);
-        synchronized (panics) {
-            panics.line(line);
-        }
-        synchronized (assertions) {
-            assertions.line(line);
+        unsearched.add(line);
+        unsearchedLength += line.length() + 1;
+        if (unsearchedLength > BATCH_LENGTH) {
+            search();
         }
     }
 
-    Optional<LoggedAssertions.Failure> assertionWithin(int lines) {
-        synchronized (assertions) {
-            return assertions.lastWithin(lines);
+    private void search() {
+        for (String line : unsearched) {
+            panics.line(line);
+            assertions.line(line);
         }
+        unsearched.clear();
+        unsearchedLength = 0;
+    }
+
+    synchronized Optional<LoggedAssertions.Failure> assertionWithin(int lines) {
+        search();
+        return assertions.lastWithin(lines);
     }
 
     /** The last error that the runtime of a language reported, such as an exception with its stack. */
-    public Optional<Panic> panic() {
-        synchronized (panics) {
-            return panics.last();
-        }
+    public synchronized Optional<Panic> panic() {
+        search();
+        return panics.last();
     }
 
     /** The last lines, without those up to the end of the panic. */
-    List<String> linesAfterPanic() {
+    synchronized List<String> linesAfterPanic() {
+        search();
         List<String> lines = recent.all();
-        synchronized (panics) {
-            return lines.subList((int) Math.max(0, lines.size() - panics.linesAfterLast()), lines.size());
-        }
+        return lines.subList((int) Math.max(0, lines.size() - panics.linesAfterLast()), lines.size());
     }
 
     /** The message of the panic, or else the last line that is not blank; may be empty. */

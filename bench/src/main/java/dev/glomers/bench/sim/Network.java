@@ -283,7 +283,9 @@ public final class Network {
         if (isAtLeast(FaultModel.V4)) {
             packet.setId(nextMessageId++);
         }
-        transmit(packet, true).forEach(delay -> inbox.put(packet, now + delay));
+        for (long delay : transmit(packet, true)) {
+            inbox.put(packet, now + delay);
+        }
     }
 
     /**

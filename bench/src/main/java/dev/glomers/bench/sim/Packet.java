@@ -3,8 +3,8 @@ package dev.glomers.bench.sim;
 import dev.glomers.wire.Json;
 import dev.glomers.wire.MalformedLineException;
 import dev.glomers.wire.Message;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -113,7 +113,7 @@ public final class Packet {
      */
     static Packet withJson(Message message) {
         Packet packet = new Packet(message);
-        packet.json = Json.encode(message);
+        packet.json = PlainJsonWriter.encode(message);
         return packet;
     }
 
@@ -128,7 +128,7 @@ public final class Packet {
     /** The message as {@link Json#encode} writes it. */
     public byte[] json() {
         if (json == null) {
-            json = Json.encode(Objects.requireNonNull(message, "the message was handed over"));
+            json = PlainJsonWriter.encode(Objects.requireNonNull(message, "the message was handed over"));
         }
         return json;
     }
@@ -149,10 +149,9 @@ public final class Packet {
             return plain;
         }
         byte[] head = ("{\"id\":" + id + ",").getBytes(StandardCharsets.UTF_8);
-        return ByteBuffer.allocate(head.length + plain.length - 1)
-                .put(head)
-                .put(plain, 1, plain.length - 1)
-                .array();
+        byte[] line = Arrays.copyOf(head, head.length + plain.length - 1);
+        System.arraycopy(plain, 1, line, head.length, plain.length - 1);
+        return line;
     }
 
     /** The JSON for the test's log. Its last key is the body. */
@@ -237,6 +236,6 @@ public final class Packet {
 
     /** Whether an id belongs to a client. As in Maelstrom, these are {@code c} and a number, unlike {@code cache}. */
     public static boolean isClient(String id) {
-        return id.startsWith("c") && id.length() > 1 && Character.isDigit(id.charAt(1));
+        return id.length() > 1 && id.charAt(0) == 'c' && Character.isDigit(id.charAt(1));
     }
 }

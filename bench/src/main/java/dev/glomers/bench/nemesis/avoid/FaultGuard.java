@@ -105,18 +105,27 @@ public final class FaultGuard implements FaultFilter {
      * @param invokedNanos on the event loop's clock
      */
     public void succeeded(Predicate<String> hasServed, long invokedNanos) {
-        Predicate<String> works =
-                hasServed.and(id -> test.node(id).isRunning() && test.node(id).startedNanos() <= invokedNanos);
-        nodes.keySet().stream().filter(works).forEach(id -> of(id).noteServed());
+        for (Map.Entry<String, Circumstances> node : nodes.entrySet()) {
+            if (hasServed.test(node.getKey()) && runsSince(node.getKey(), invokedNanos)) {
+                node.getValue().noteServed();
+            }
+        }
         for (Integer position : List.copyOf(undecided)) {
             Injection injection = injections.get(position);
             if (test.node(injection.node()).countCrashPlaces() > 0) {
                 undecided.remove(position);
-            } else if (works.test(injection.node()) && !of(injection.node()).isUnder(injection.fault())) {
+            } else if (hasServed.test(injection.node())
+                    && runsSince(injection.node(), invokedNanos)
+                    && !of(injection.node()).isUnder(injection.fault())) {
                 injections.set(position, injection.survived());
                 undecided.remove(position);
             }
         }
+    }
+
+    private boolean runsSince(String id, long nanos) {
+        TestNode node = test.node(id);
+        return node.isRunning() && node.startedNanos() <= nanos;
     }
 
     /** Oldest first. */

@@ -2,6 +2,7 @@ package dev.glomers.bench.nemesis.episode;
 
 import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.sim.Segment;
+import java.util.stream.IntStream;
 
 /**
  * Reduces messages and log lines to their kinds, by leaving out the numbers, ids and paths in which similar events
@@ -20,6 +21,16 @@ public final class EventKinds {
     private static final long OFFSET = 0xcbf29ce484222325L;
 
     private static final long PRIME = 0x100000001b3L;
+
+    /** The traits of a character, as bits. */
+    private static final int SEPARATOR = 1;
+
+    private static final int OUTSIDE_WORDS = 2;
+    private static final int NOT_HEXADECIMAL = 4;
+
+    /** Most nodes log each message, so the traits of common characters are looked up. */
+    private static final int[] ASCII_TRAITS =
+            IntStream.range(0, 128).map(EventKinds::traitsOf).toArray();
 
     private EventKinds() {}
 
@@ -48,36 +59,37 @@ public final class EventKinds {
     }
 
     private static long ofWords(String text, int maxWords) {
-        int end = Math.min(text.length(), MAX_LINE_LENGTH);
+        char[] letters = new char[Math.min(text.length(), MAX_LINE_LENGTH) + 1];
+        // The last element stays 0, which ends the last word.
+        text.getChars(0, letters.length - 1, letters, 0);
         long kind = OFFSET;
         int words = 0;
         int begin = 0;
-        for (int i = 0; i <= end && words < maxWords; i++) {
-            if (i == end || isSeparator(text.charAt(i))) {
-                if (isWord(text, begin, i)) {
-                    kind = combine(kind, text.substring(begin, i).hashCode());
-                    words++;
-                }
-                begin = i + 1;
+        int traits = 0;
+        for (int i = 0; i < letters.length && words < maxWords; i++) {
+            int ofLetter = letters[i] < ASCII_TRAITS.length ? ASCII_TRAITS[letters[i]] : traitsOf(letters[i]);
+            if (ofLetter != SEPARATOR) {
+                traits |= ofLetter;
+                continue;
             }
+            if (traits == NOT_HEXADECIMAL && i - begin >= MIN_WORD_LENGTH) {
+                kind = combine(kind, text.substring(begin, i).hashCode());
+                words++;
+            }
+            begin = i + 1;
+            traits = 0;
         }
         return kind;
     }
 
     /** A slash and a dash separate nothing, so that a path or an id is left out as a whole. */
-    private static boolean isSeparator(char letter) {
-        return letter <= ' ' || "\"',:;=()[]{}<>".indexOf(letter) >= 0;
-    }
-
-    private static boolean isWord(String text, int begin, int end) {
-        boolean isHexadecimal = true;
-        for (int i = begin; i < end; i++) {
-            char letter = text.charAt(i);
-            if (!Character.isLetter(letter) && "_.+!?".indexOf(letter) < 0) {
-                return false;
-            }
-            isHexadecimal &= Character.digit(letter, 16) >= 0;
+    private static int traitsOf(int letter) {
+        if (letter <= ' ' || "\"',:;=()[]{}<>".indexOf(letter) >= 0) {
+            return SEPARATOR;
         }
-        return end - begin >= MIN_WORD_LENGTH && !isHexadecimal;
+        if (!Character.isLetter(letter) && "_.+!?".indexOf(letter) < 0) {
+            return OUTSIDE_WORDS;
+        }
+        return Character.digit(letter, 16) < 0 ? NOT_HEXADECIMAL : 0;
     }
 }

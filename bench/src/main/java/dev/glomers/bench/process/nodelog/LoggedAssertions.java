@@ -37,9 +37,18 @@ public final class LoggedAssertions {
 
     public void line(String raw) {
         linesAfterLast++;
-        if (heading.isPresent() || raw.startsWith("F") || NEEDED.stream().anyMatch(raw::contains)) {
+        if (heading.isPresent() || raw.startsWith("F") || hasNeededWord(raw)) {
             read(Panics.clean(raw).strip());
         }
+    }
+
+    private static boolean hasNeededWord(String line) {
+        for (String word : NEEDED) {
+            if (line.contains(word)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void read(String line) {

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TemporaryDirectory implements AutoCloseable {
     private @Nullable Path directory;
+    private String name = "";
     /** The directories that {@link #createWhileUsed} created, with each parent after its children. */
     private final Deque<Path> created = new ArrayDeque<>();
 
@@ -29,6 +30,7 @@ public final class TemporaryDirectory implements AutoCloseable {
     public Path path() throws IOException {
         if (directory == null) {
             directory = OwnedDirectories.create(OwnedDirectories.Purpose.TEST);
+            name = String.valueOf(directory.getFileName());
         }
         return directory;
     }
@@ -42,7 +44,7 @@ public final class TemporaryDirectory implements AutoCloseable {
 
     /** The same text in each test, if it names files in this directory. */
     public String withoutName(String text) {
-        String name = directory == null ? "" : String.valueOf(directory.getFileName());
+
         return name.isEmpty() || !text.contains(name) ? text : text.replace(name, "bench-nodes");
     }
 

@@ -204,7 +204,10 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
     @Override
     public void receiveInOneRead(List<Packet> messages) {
         awaitStart();
-        messages.forEach(message -> report.told(message.stdinLine()));
+
+        for (Packet message : messages) {
+            report.told(message.stdinLine());
+        }
         if (earlyCommand == NO_COMMAND) {
             awaitCompletion(sentCommands);
         }

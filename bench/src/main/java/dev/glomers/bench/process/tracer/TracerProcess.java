@@ -7,7 +7,6 @@ import dev.glomers.bench.process.TestThreads;
 import dev.glomers.bench.process.inspection.StoppedProcess;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.process.os.Uninterrupted;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -35,7 +34,7 @@ final class TracerProcess {
     TracerProcess(ProcessBuilder builder) throws IOException {
         process = builder.start();
         TestThreads.add(process);
-        commands = new BufferedOutputStream(process.getOutputStream());
+        commands = process.getOutputStream();
         events = new LineSplitter(process.getInputStream(), TracerProtocol.MAX_LINE_BYTES);
     }
 

@@ -98,17 +98,16 @@ final class TracerProtocol {
      *     version, or was killed in the middle of the line
      */
     static TracerEvent parse(byte[] line) {
-        int blank = 0;
-        while (blank < line.length && line[blank] != ' ') {
-            blank++;
-        }
+        int blank = endOfWord(line, 0);
         String word = new String(line, 0, blank, ISO_8859_1);
-        byte[] rest = Arrays.copyOfRange(line, Math.min(blank + 1, line.length), line.length);
+        int rest = Math.min(blank + 1, line.length);
         try {
             return switch (word) {
-                case "output" -> new TracerEvent.Output(rest, true);
-                case "last" -> new TracerEvent.Output(rest, false);
-                default -> parseText(word, new String(rest, UTF_8));
+                case "output" -> new TracerEvent.Output(Arrays.copyOfRange(line, rest, line.length), true);
+                case "last" -> new TracerEvent.Output(Arrays.copyOfRange(line, rest, line.length), false);
+                case "rest" -> parseIdle(line, rest, true);
+                case "step" -> parseIdle(line, rest, false);
+                default -> parseText(word, new String(line, rest, line.length - rest, UTF_8));
             };
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new IllegalStateException("virtual-time sent the malformed line " + QuotedOutput.of(line), e);
@@ -128,8 +127,6 @@ final class TracerProtocol {
 
     private static TracerEvent parseText(String word, String text) {
         return switch (word) {
-            case "rest" -> parseIdle(text, true);
-            case "step" -> parseIdle(text, false);
             case "log" -> new TracerEvent.Log(text);
             case "unfinished" -> new TracerEvent.PartialOutput(Integer.parseInt(first(text)), afterFirst(text));
             case "sent" -> new TracerEvent.Sent(Segment.read(text));
@@ -157,13 +154,35 @@ final class TracerProtocol {
         };
     }
 
-    private static TracerEvent.Idle parseIdle(String text, boolean completesCommand) {
-        String[] numbers = text.split(" ", -1);
-        long nextDeadlineNanos = Long.parseLong(numbers[0]);
-        long unreadBytes = Long.parseLong(numbers[1]);
-        long stepNanos = Long.parseLong(numbers[2]);
-        long inputLines = Long.parseLong(numbers[3]);
-        return new TracerEvent.Idle(completesCommand, nextDeadlineNanos, unreadBytes, stepNanos, inputLines);
+    /** Each step ends with such a line, so its numbers are read without making strings of them. */
+    private static TracerEvent.Idle parseIdle(byte[] line, int begin, boolean completesCommand) {
+        long[] numbers = new long[4];
+        for (int i = 0, from = begin; i < numbers.length; i++) {
+            int to = endOfWord(line, from);
+            numbers[i] = line[from] == '-' ? -parseDigits(line, from + 1, to) : parseDigits(line, from, to);
+            from = to + 1;
+        }
+        return new TracerEvent.Idle(completesCommand, numbers[0], numbers[1], numbers[2], numbers[3]);
+    }
+
+    private static long parseDigits(byte[] line, int from, int to) {
+        long number = 0;
+        int i = from;
+        do {
+            if (line[i] < '0' || line[i] > '9') {
+                throw new NumberFormatException("no digit at " + i);
+            }
+            number = 10 * number + line[i] - '0';
+        } while (++i < to);
+        return number;
+    }
+
+    private static int endOfWord(byte[] line, int from) {
+        int end = from;
+        while (end < line.length && line[end] != ' ') {
+            end++;
+        }
+        return end;
     }
 
     private static SocketUse.Kind parseAddressKind(String word) {

@@ -135,7 +135,9 @@ public final class Threads {
     }
 
     private Threads with(int thread, boolean isFree, int newCursor) {
-        BitSet changed = (BitSet) free.clone();
+        // Unlike clone, this needs no calls into the JVM before the optimizing compiler has run.
+        BitSet changed = new BitSet(clients + 1);
+        changed.or(free);
         changed.set(thread, isFree);
         return new Threads(clients, from, to, changed, processes, newCursor);
     }
