@@ -4,6 +4,7 @@ import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.needs.Need;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -134,7 +136,42 @@ class ChallengeRacesIT {
 
         CellRecord cell = onlyCell();
         assertEquals(CellStatus.VALID, cell.status());
-        assertTrue(cell.warnings().get(0).text().contains("stopped during its search"), cell::toString);
+        assertTrue(cell.warnings().get(0).text().contains("stopped before its search"), cell::toString);
+
+        Printed resumed = run(
+                SUITE,
+                "--node",
+                directory.resolve("node").toString(),
+                "--only=1",
+                "--resume",
+                "--race-budget=1s",
+                "--verbose");
+        assertTrue(resumed.out().contains("in the search for races)"), resumed::toString);
+        assertEquals(List.of(), onlyCell().warnings());
+    }
+
+    @Test
+    void allChallengesHaveTheirOwnVerdictsBeforeTheFirstSearchEnds() throws Exception {
+        String node = build("challenges.go");
+        Printed printed =
+                run(SUITE, "--node", node, "--only=1,3a", "--jobs=1", "--race-budget=1s", "--log-format=json");
+
+        assertEquals(ExitCode.MET.code(), printed.exitCode(), printed::toString);
+        List<String> events = Pattern.compile("race-search-(\\w+)")
+                .matcher(printed.out())
+                .results()
+                .map(event -> event.group(1))
+                .toList();
+        assertEquals(List.of("began", "began", "ended", "ended"), events);
+    }
+
+    @Test
+    void aTestThatOnlyMissesALimitRunsOnce() throws Exception {
+        String text = "question: Is it busy?\nworkload: echo\nnode: echo\nexpectations: {ops: '> 9999'}\n";
+        Printed printed = run(Files.writeString(directory.resolve("gossip-glomers.yaml"), text));
+
+        assertEquals(ExitCode.MISSED.code(), printed.exitCode(), printed::toString);
+        assertNull(onlyCell().replay());
     }
 
     private CellRecord onlyCell() throws IOException {

@@ -77,7 +77,7 @@ public record Archive(Path folder) {
         return WriteLock.isLeft(runDir) || RunSummary.read(runDir).end() == null;
     }
 
-    /** The number of planned cells that never ended, or that the engine failed to run. */
+    /** The number of planned cells that never ended, or that must run again. */
     public static int cellsLeft(Path runDir, RunManifest manifest) {
         if (PackedCells.areIn(runDir)) {
             // A packed run can't be resumed.
@@ -88,11 +88,17 @@ public record Archive(Path folder) {
                 .count();
     }
 
+    /** Whether a resumed run repeats a cell although it has a record. */
+    static boolean mustRunAgain(CellRecord cell) {
+        return cell.hasEngineFailed()
+                || !cell.warnings(CellWarning.Kind.UNFINISHED_SEARCH).isEmpty();
+    }
+
     private static boolean isLeft(Path cell) {
         // The report says what is wrong with a damaged file.
         return Files.notExists(cell)
                 || IfReadable.get(() -> readCell(cell))
-                        .filter(CellRecord::hasEngineFailed)
+                        .filter(Archive::mustRunAgain)
                         .isPresent();
     }
 

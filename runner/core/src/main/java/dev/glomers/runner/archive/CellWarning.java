@@ -13,6 +13,7 @@ public record CellWarning(Kind kind, @JsonValue String text) {
         NOT_JUDGED,
         WEAK_WORKLOAD,
         NONDETERMINISM,
+        UNFINISHED_SEARCH,
         @JsonEnumDefaultValue
         OTHER;
 

@@ -81,7 +81,7 @@ public final class RunWriter {
             return Optional.empty();
         }
         return IfReadable.get(() -> Archive.readCell(folder.resolve(Archive.CELL)))
-                .filter(cell -> !cell.hasEngineFailed() && cell.id().equals(id))
+                .filter(cell -> !Archive.mustRunAgain(cell) && cell.id().equals(id))
                 .filter(cell -> Archive.detail(directory, id).isPresent())
                 .filter(cell -> !cell.status().isVerdict()
                         || folder.resolve("results.edn").toFile().length() > 0);

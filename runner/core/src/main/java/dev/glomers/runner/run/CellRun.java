@@ -7,6 +7,7 @@ import dev.glomers.bench.workload.Workloads;
 import dev.glomers.runner.archive.ArchiveException;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.PackedStore;
 import dev.glomers.runner.archive.Removal;
@@ -30,31 +31,66 @@ import java.util.Optional;
  * cell has its files in {@code .work}. A cell that is interrupted before its verdict leaves nothing.
  */
 record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
+    /** A cell whose own test has passed, and whose search for races is still to come. */
+    record Postponed(Cell cell, CellTries tries) {}
+
     /**
-     * Runs the cell's test with its retries, searches a cell that has passed for races, replays one that has failed, and
-     * archives the result. Most cells need only one {@link CellTry}, which calls the engine.
+     * Runs the cell's test with its retries, replays it if it has failed, and archives the result. Most cells need only one
+     * {@link CellTry}, which calls the engine.
      *
      * @param turn the cell's permission to use the engine, which has already begun
+     * @return the cell if it is not archived yet. The caller must then pass it to {@link #search}, even in a stopped run
      * @throws InterruptedException if the run was stopped before the verdict; the cell has left nothing
      * @throws ArchiveException if the archive can't be written, or the disk is full
      */
-    void run(Cell planned, HarnessTurns.Turn turn) throws InterruptedException {
-        RunWriter writer = context.writer();
+    Optional<Postponed> run(Cell planned, HarnessTurns.Turn turn) throws InterruptedException {
         // A resumed run goes on as it began.
-        Cell cell = writer.manifest().hadOwnSeed(planned.id()) ? planned.withOwnSeed() : planned;
-        PreparedTest task = CellTask.of(cell, runSeed);
-        try (turn;
-                CpuAccounts.Account account = cpu.open()) {
+        Cell cell = context.writer().manifest().hadOwnSeed(planned.id()) ? planned.withOwnSeed() : planned;
+        return inTurn(cell, turn, account -> {
+            PreparedTest task = CellTask.of(cell, runSeed);
             announce(cell, task);
             CellTries tries = CellTries.run(context, cell, task, turn);
-            RaceSearch.Result searched = new RaceSearch(context, tries.best().test()).runIfWanted(account::used);
-            CellReplay replay = replayUnlessStopped(searched.test());
-            CellRecord result = archive(tries, searched, replay);
-            if (tries.hasEngineFailedForGood()) {
-                // Don't let the other cells fail in the same way. A resumed run can still run them.
-                context.stopSwitch().stop();
+            RaceSearch search = new RaceSearch(context, tries.best().test());
+            if (search.isWanted()) {
+                search.announce();
+                // A run that ends with its first failure would leave the searches of all earlier cells undone.
+                if (!context.options().isFailFast()) {
+                    return Optional.of(new Postponed(cell, tries));
+                }
             }
-            context.events().accept(new RunEvent.CellEnded(result, context.directoryOf(cell), ""));
+            finish(cell, tries, account);
+            return Optional.empty();
+        });
+    }
+
+    /** Searches a cell for races, and archives it. */
+    CellRecord search(Postponed passed, HarnessTurns.Turn turn) throws InterruptedException {
+        return inTurn(passed.cell(), turn, account -> finish(passed.cell(), passed.tries(), account));
+    }
+
+    private CellRecord finish(Cell cell, CellTries tries, CpuAccounts.Account account)
+            throws IOException, InterruptedException {
+        RaceSearch.Result searched = new RaceSearch(context, tries.best().test()).runIfWanted(account::used);
+        CellReplay replay = replayUnlessStopped(searched.test());
+        CellRecord result = archive(tries, searched, replay);
+        if (tries.hasEngineFailedForGood()) {
+            // Don't let the other cells fail in the same way. A resumed run can still run them.
+            context.stopSwitch().stop();
+        }
+        context.events().accept(new RunEvent.CellEnded(result, context.directoryOf(cell), ""));
+        return result;
+    }
+
+    private interface Work<T> {
+        T run(CpuAccounts.Account account) throws IOException, InterruptedException;
+    }
+
+    /** Ends the turn after the work, and removes the files of a cell that cannot be archived. */
+    private <T> T inTurn(Cell cell, HarnessTurns.Turn turn, Work<T> work) throws InterruptedException {
+        RunWriter writer = context.writer();
+        try (turn;
+                CpuAccounts.Account account = cpu.open()) {
+            return work.run(account);
         } catch (IOException e) {
             giveUp(cell);
             throw ArchiveException.ofCell(cell.id(), writer.directory(), e);
@@ -91,9 +127,10 @@ record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
         Cell cell = first.cell();
         Engine engine = context.engine();
         boolean runsTwice = context.options().runsTwice();
-        boolean isWanted = runsTwice
-                ? SecondRun.isPossible(first.outcome())
-                : !first.grading().hasPassed() && SecondRun.isAdvisable(first.outcome());
+        // A valid test that has missed an expectation has no anomaly that a second run could confirm.
+        boolean hasFailed = !first.grading().hasPassed() && first.result().status() != CellStatus.VALID;
+        boolean isWanted =
+                runsTwice ? SecondRun.isPossible(first.outcome()) : hasFailed && SecondRun.isAdvisable(first.outcome());
         if (!isWanted || !CellTask.isRepeatable(cell, engine)) {
             boolean lacksSecondRun =
                     runsTwice && first.outcome().harnessExitCode().isPresent();
@@ -114,9 +151,9 @@ record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
     /** Joins what the steps have found into the cell's record, and writes it. */
     private CellRecord archive(CellTries tries, RaceSearch.Result searched, CellReplay replay) throws IOException {
         GradedTest test = searched.test();
-        List<String> remarks = new ArrayList<>();
+        List<CellWarning> remarks = new ArrayList<>();
         searched.warning().ifPresent(remarks::add);
-        tries.remark().ifPresent(remarks::add);
+        tries.remark().map(CellWarning::other).ifPresent(remarks::add);
         CellRecord result = test.withGrading(replay.addTo(test.grading()))
                 .toRecord(context.engine(), tries.count(), remarks)
                 .withBasis(searched.basis())

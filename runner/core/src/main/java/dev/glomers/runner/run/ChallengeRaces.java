@@ -158,7 +158,7 @@ public final class ChallengeRaces {
         String found = failed.map(test -> " A test of that search had failed, perhaps because of a race: "
                         + test.failure().signature() + ".")
                 .orElse("");
-        return "The challenge passed, but the run was stopped during its search for races." + found;
+        return "The challenge passed, but the run was stopped before its search for races had ended." + found;
     }
 
     static String notReproduced(Grading failed) {

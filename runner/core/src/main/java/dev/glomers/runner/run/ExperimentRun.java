@@ -18,10 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.OptionalInt;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
 /**
@@ -31,7 +27,7 @@ import java.util.function.Consumer;
 public final class ExperimentRun {
     private final Engine engine;
     private final RunWriter writer;
-    private final OptionalInt jobs;
+
     private final Consumer<RunEvent> events;
     private final CellRun cellRun;
     private final Clock clock;
@@ -43,7 +39,7 @@ public final class ExperimentRun {
             Engine engine, RunWriter writer, long seed, RunOptions options, Consumer<RunEvent> listener, Clock clock) {
         this.engine = engine;
         this.writer = writer;
-        this.jobs = options.jobs();
+
         this.events = event -> {
             synchronized (listener) {
                 listener.accept(event);
@@ -102,8 +98,8 @@ public final class ExperimentRun {
                     (CellTask.isVirtual(cell, engine) ? virtual : real).add(cell);
                 }
             }
-            runBatch(virtual);
-            runBatch(real);
+            new CellBatch(cellRun).run(virtual);
+            new CellBatch(cellRun).run(real);
         } catch (InterruptedException e) {
             if (!stopSwitch.isStopped()) {
                 stop();
@@ -115,45 +111,6 @@ public final class ExperimentRun {
     /** Kills the running cells, and starts no others. Returns at once. */
     public void stop() {
         stopSwitch.stop();
-    }
-
-    private void runBatch(List<Cell> cells) throws InterruptedException {
-        int width = jobs.orElse(engine.cores());
-        HarnessTurns turns = new HarnessTurns(width);
-        // One thread more than turns, because a thread still reads a store while the next cell runs.
-        ExecutorService threads = Executors.newFixedThreadPool(width + 1);
-        List<Future<Boolean>> running = new ArrayList<>();
-        try {
-            for (Cell cell : cells) {
-                HarnessTurns.Turn turn = turns.ofCell(CpuShare.of(cell, engine, jobs));
-                // Waits for the cell's first turn, so that cells begin in order.
-                stopSwitch.get(turn::begin);
-                running.add(threads.submit(() -> run(cell, turn)));
-            }
-        } catch (InterruptedException e) {
-            if (!stopSwitch.isStopped()) {
-                throw e;
-            }
-        } finally {
-            threads.shutdown();
-        }
-        stopSwitch.await(running);
-    }
-
-    private boolean run(Cell cell, HarnessTurns.Turn turn) {
-        try {
-            if (stopSwitch.isStopped()) {
-                return false;
-            }
-            cellRun.run(cell, turn);
-            return true;
-        } catch (InterruptedException e) {
-            return false;
-        } catch (RuntimeException e) {
-            // Without a working archive, the other cells are useless.
-            stop();
-            throw e;
-        }
     }
 
     /**

@@ -37,13 +37,13 @@ record GradedTest(
     }
 
     /** @param remarks warnings that are not about the test itself */
-    CellRecord toRecord(Engine engine, int tries, List<String> remarks) {
+    CellRecord toRecord(Engine engine, int tries, List<CellWarning> remarks) {
         CellResult result = grading.result();
         OptionalInt exitCode = outcome.harnessExitCode();
         Set<CellWarning> warnings = new LinkedHashSet<>();
         cell.warnings().forEach(warning -> warnings.add(CellWarning.other(warning)));
         warnings.addAll(result.warnings());
-        remarks.forEach(remark -> warnings.add(CellWarning.other(remark)));
+        warnings.addAll(remarks);
         return new CellRecord(
                         cell.id(),
                         cell.name(),

@@ -8,6 +8,7 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.SearchBudget;
 import dev.glomers.bench.session.output.TestWork;
 import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Removal;
 import dev.glomers.runner.archive.results.CellResult;
@@ -46,7 +47,7 @@ final class RaceSearch {
      * @param basis that of the cell's own test, with the preemptions of the search
      * @param warning about a failure that is no race, or about an interruption
      */
-    record Result(GradedTest test, Optional<VerdictBasis> basis, Optional<String> warning) {}
+    record Result(GradedTest test, Optional<VerdictBasis> basis, Optional<CellWarning> warning) {}
 
     /** The engine could not bring a test of the search to its end. */
     private static final class Unfinished extends Exception {
@@ -66,22 +67,29 @@ final class RaceSearch {
         this.work = context.workDirectoryOf(cell);
     }
 
-    /** @param cpuTime the CPU time since the cell's own test began */
-    Result runIfWanted(Supplier<Duration> cpuTime) throws IOException {
+    boolean isWanted() {
         boolean hasThreads = own.basis().map(VerdictBasis::preemptions).isPresent();
-        boolean isWanted = context.options().raceTested().contains(cell.id())
+        return context.options().raceTested().contains(cell.id())
                 && own.grading().hasPassed()
                 && own.result().status() == CellStatus.VALID
                 && hasThreads;
-        return isWanted ? run(cpuTime) : new Result(own, own.basis(), Optional.empty());
+    }
+
+    /** Reports that the cell's own test has passed, and that a search will follow. */
+    void announce() {
+        context.events()
+                .accept(new RunEvent.RaceSearchBegan(cell.planned().readableId(), cell.id(), seconds(own.duration())));
+    }
+
+    /** @param cpuTime the CPU time that the cell has been charged so far */
+    Result runIfWanted(Supplier<Duration> cpuTime) throws IOException {
+        return isWanted() ? run(cpuTime) : new Result(own, own.basis(), Optional.empty());
     }
 
     private Result run(Supplier<Duration> cpuTime) throws IOException {
-        double ownSeconds = seconds(own.duration());
-        context.events().accept(new RunEvent.RaceSearchBegan(cell.planned().readableId(), cell.id(), ownSeconds));
         Optional<SearchBudget> given = context.options().races().budget();
-        Duration ofOwnTest = cpuTime.get();
-        Supplier<Duration> searchCpuTime = () -> cpuTime.get().minus(ofOwnTest);
+        Duration beforeSearch = cpuTime.get();
+        Supplier<Duration> searchCpuTime = () -> cpuTime.get().minus(beforeSearch);
         RaceBudget budget = given.<RaceBudget>map(time -> new RaceBudget.OfTime(time, searchCpuTime, elapsed))
                 .orElseGet(() -> new RaceBudget.OfWork(ownMessages(), ChallengeRaces.rounds(cell)));
         Optional<GradedTest> failed = Optional.empty();
@@ -98,7 +106,8 @@ final class RaceSearch {
                     : result(own, Optional.of(ChallengeRaces.unfinished(last)));
         } catch (InterruptedException e) {
             // The stop switch remembers that the run has to end.
-            return result(own, Optional.of(ChallengeRaces.interruption(failed.map(GradedTest::grading))));
+            String text = ChallengeRaces.interruption(failed.map(GradedTest::grading));
+            return withWarning(own, Optional.of(new CellWarning(CellWarning.Kind.UNFINISHED_SEARCH, text)));
         } finally {
             Removal.remove(work);
         }
@@ -109,6 +118,10 @@ final class RaceSearch {
     }
 
     private Result result(GradedTest test, Optional<String> warning) {
+        return withWarning(test, warning.map(CellWarning::other));
+    }
+
+    private Result withWarning(GradedTest test, Optional<CellWarning> warning) {
         return new Result(
                 test.withTimes(own.start(), own.duration().plus(elapsed.get())),
                 own.basis().map(basis -> basis.withPreemptions(preemptions)),

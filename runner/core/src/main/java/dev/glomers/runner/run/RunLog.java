@@ -59,7 +59,7 @@ public record RunLog(RunWriter writer, Clock clock) implements Consumer<RunEvent
             return "test runs: " + cell.cell() + ": " + cell.progress();
         }
         if (event instanceof RunEvent.RaceSearchBegan search) {
-            return "search for races begins: " + search.cell() + "; its own test took "
+            return "search for races follows: " + search.cell() + "; its own test took "
                     + Timing.show(search.durationS());
         }
         if (event instanceof RunEvent.RaceSearchEnded search) {

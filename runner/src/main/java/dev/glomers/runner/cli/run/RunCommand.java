@@ -414,7 +414,7 @@ public final class RunCommand extends ArchiveCommand {
         TimeLeft time = new TimeLeft(estimates, Timing.estimate(left, engine, options.jobs()));
         ProgressOption.Progress progress = progressOption.isJson()
                 ? new ProgressOption.JsonProgress(out())
-                : new TextProgress(terminal(), time, verbose.isOn());
+                : new TextProgress(terminal(), time, verbose.isOn(), left);
         Consumer<RunEvent> events = new RunLog(writer, Clock.systemUTC()).andThen(progress);
         ExperimentRun run = new ExperimentRun(engine, writer, seed, options, events, Clock.systemUTC());
         run.reportRunningCells();

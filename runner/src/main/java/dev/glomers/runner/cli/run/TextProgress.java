@@ -7,38 +7,55 @@ import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.cli.common.BarLine;
 import dev.glomers.runner.cli.common.Terminal;
+import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.experiment.NodeSpec;
+import dev.glomers.runner.experiment.compat.ReleasedChallenges;
 import dev.glomers.runner.run.RunEvent;
 import dev.glomers.runner.run.RunEvent.CellEnded;
 import dev.glomers.runner.run.Timing;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Shows a run's progress on one line, which a log gets now and then. With {@code --verbose}, each test also gets its own. */
+/**
+ * Shows a run's progress on one line, which a log gets now and then. Each challenge of a user's solution also gets a line as
+ * soon as its verdict is known. With {@code --verbose}, each test gets several.
+ */
 final class TextProgress implements ProgressOption.Progress {
     private static final int BAR_COLUMNS = 16;
 
     private final Terminal terminal;
     private final TimeLeft left;
     private final boolean isVerbose;
+    private final boolean listsVerdicts;
     private final BarLine line;
     private final Supplier<Duration> elapsed = SearchBudget.stopwatch();
     /** What each running test is doing, by its id. */
     private final Map<String, String> running = new LinkedHashMap<>();
-    /** The seconds after which a test began its search for races, by its id. */
+    /** The seconds that a test took without its search for races, by its id. */
     private final Map<String, Double> raceSearches = new TreeMap<>();
 
     private int done;
     private int missed;
 
-    TextProgress(Terminal terminal, TimeLeft left, boolean isVerbose) {
+    TextProgress(Terminal terminal, TimeLeft left, boolean isVerbose, List<Cell> cells) {
         this.terminal = terminal;
         this.left = left;
         this.isVerbose = isVerbose;
+        this.listsVerdicts = !isVerbose
+                && cells.stream().filter(TextProgress::isUsersChallenge).count() > 1;
         this.line = new BarLine(terminal);
         line.follow(this::status);
+    }
+
+    /** The example nodes end too soon for such lines, and a class or a matrix has too many tests. */
+    private static boolean isUsersChallenge(Cell cell) {
+        return cell.node() instanceof NodeSpec.Command
+                && cell.id().equals(cell.name())
+                && ReleasedChallenges.contains(cell);
     }
 
     @Override
@@ -58,12 +75,15 @@ final class TextProgress implements ProgressOption.Progress {
             running.put(test.cell(), test.shown());
             detail(test.shown() + ": " + ShellWords.join(test.argv()));
             detail(test.shown() + ": files in " + test.folder());
-        } else if (event instanceof RunEvent.CellRunning test && !raceSearches.containsKey(test.cell())) {
-            running.replace(test.cell(), test.progress() + " in " + test.shown());
+        } else if (event instanceof RunEvent.CellRunning test) {
+            String doing = raceSearches.containsKey(test.cell()) ? "searching for races" : test.progress();
+            running.put(test.cell(), doing + " in " + test.shown());
         } else if (event instanceof RunEvent.RaceSearchBegan search) {
             raceSearches.put(search.cell(), search.durationS());
-            running.put(search.cell(), "searching for races in " + search.shown());
-            detail("%s: valid so far, in %s. Searching for races, which can still fail it."
+            running.remove(search.cell());
+            left.halve(search.cell());
+            list(search.shown(), "valid so far; a search for races follows");
+            detail("%s: valid so far, in %s. Searching for races can still fail it."
                     .formatted(search.shown(), Timing.show(search.durationS())));
         } else if (event instanceof CellEnded test) {
             ended(test);
@@ -81,6 +101,10 @@ final class TextProgress implements ProgressOption.Progress {
         left.ended(test.cell());
         done++;
         missed += test.grade() == Grade.MISSED ? 1 : 0;
+        boolean isNews = !raceSearches.containsKey(test.cell()) || test.status() != CellStatus.VALID;
+        if (isNews && test.grade() != Grade.NONE) {
+            list(test.shown(), result(test));
+        }
         detail("[%s/%s] %s: %s%s".formatted(done, left.tests(), test.shown(), result(test), read));
     }
 
@@ -100,6 +124,13 @@ final class TextProgress implements ProgressOption.Progress {
 
     private void print(String text) {
         line.printAbove(() -> terminal.text(text));
+    }
+
+    /** These lines go to stderr like all progress, since their order depends on the machine. */
+    private void list(String test, String verdict) {
+        if (listsVerdicts) {
+            line.printAbove(() -> System.err.println(Terminal.printable("  " + test + ": " + verdict)));
+        }
     }
 
     private void detail(String text) {

@@ -2,6 +2,7 @@ package dev.glomers.runner.cli.run;
 
 import dev.glomers.runner.report.format.Numbers;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Predicts the rest of a run from its speed so far. Each test counts with its estimate, since they can differ a hundredfold. */
@@ -16,7 +17,7 @@ final class TimeLeft {
 
     /** The estimates are by the id of the test. The planned time of the whole run counts until enough tests have ended. */
     TimeLeft(Map<String, Duration> estimates, Duration planned) {
-        this.estimates = estimates;
+        this.estimates = new LinkedHashMap<>(estimates);
         this.planned = planned;
         this.totalMillis =
                 estimates.values().stream().mapToLong(Duration::toMillis).sum();
@@ -24,6 +25,12 @@ final class TimeLeft {
 
     int tests() {
         return estimates.size();
+    }
+
+    /** Counts half of a test as done. Its search for races takes about as long again. */
+    void halve(String cell) {
+        estimates.computeIfPresent(cell, (id, estimate) -> estimate.dividedBy(2));
+        ended(cell);
     }
 
     void ended(String cell) {

@@ -33,7 +33,7 @@ final class TimeLeftTest {
     void theBarAndTheTimeKeepTheirPlacesWhateverTheTestIsCalled() {
         Terminal terminal = new Terminal(new PrintWriter(new StringWriter()), true, false, OptionalInt.of(80));
         TimeLeft hours = new TimeLeft(Map.of("a", ofSeconds(1)), ofSeconds(7259));
-        try (TextProgress progress = new TextProgress(terminal, hours, false)) {
+        try (TextProgress progress = new TextProgress(terminal, hours, false, List.of())) {
             String before = progress.status();
             progress.accept(new RunEvent.CellBegan("a".repeat(70), "a", "", List.of()));
 
