@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.selection;
 
+import java.util.ArrayList;
 import dev.glomers.bench.process.os.DryRun;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.archive.CellStatus;
@@ -86,7 +87,9 @@ public record NodeDirectory(String text, Path directory, Candidates candidates, 
     private void requireNodes() {
         if (candidates.possibleNodes().isEmpty()) {
             UnusableNodeException none = NoNode.inDirectory(directory);
-            throw error(none.found() + "; " + none.fix(), remarks(candidates.all()));
+            List<String> details = new ArrayList<>(List.of("You can also give each challenge its command, as in --node \"1=tsx echo.ts\" --node 3=./broadcast.sh."));
+            details.addAll(remarks(candidates.all()));
+            throw error(none.found() + "; " + none.fix(), details);
         }
         if (candidates.startable().isEmpty()) {
             throw error("no Maelstrom node that can run", remarks(candidates.possibleNodes()));
@@ -108,14 +111,7 @@ public record NodeDirectory(String text, Path directory, Candidates candidates, 
             out.accept("A dry run starts no program and goes by their names, so a real run may choose differently.");
         }
         FateTable.lines(choice.fates("", directory)).forEach(out);
-        choice.findings().keySet().stream()
-                .filter(program ->
-                        program.canStart() && choice.findingOf(program).fate() == Fate.BROKEN)
-                .filter(program -> choice.findings().values().stream().noneMatch(other -> other.fate() == Fate.TESTED))
-                .findFirst()
-                // Some solvers have one program for all challenges, which does nothing until it is told its workload.
-                .ifPresent(program -> out.accept("If an argument selects the workload, pass it as in --node \"3="
-                        + shown(program.file()) + " broadcast\"."));
+        howToSelectWorkload(choice).ifPresent(out);
         List<Challenge> open = Challenges.of(wanted).stream()
                 .filter(each -> choice.of(each).isEmpty())
                 .toList();
@@ -131,6 +127,22 @@ public record NodeDirectory(String text, Path directory, Candidates candidates, 
             out.accept("No program for " + labels + ". To name one, add " + flag + ".");
         }
         return choice;
+    }
+
+    /** Some solvers have one program for all challenges, which does nothing until it is told its workload. */
+    private Optional<String> howToSelectWorkload(Choice choice) {
+        if (choice.findings().values().stream().anyMatch(finding -> finding.fate() == Fate.TESTED)) {
+            return Optional.empty();
+        }
+        return candidates.all().stream()
+                .filter(program -> program.canStart() && choice.findingOf(program).fate() == Fate.BROKEN)
+                .findFirst()
+                .map(program -> "If an argument selects the workload, pass it as in --node \"3=" + command(program) + " broadcast\".");
+    }
+
+    private static String command(Candidate program) {
+        String target = program.module().map(module -> "-m " + module.name()).orElse(shown(program.file()));
+        return program.script().isEmpty() ? target : program.executable().getFileName() + " " + target;
     }
 
     /** Programs that fit equally well are all tested, since choosing one could hide a broken solution. */
