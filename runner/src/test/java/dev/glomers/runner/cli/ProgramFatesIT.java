@@ -245,6 +245,14 @@ final class ProgramFatesIT {
         assertFalse(Files.exists(folder.resolve("started")));
     }
 
+    @Test
+    void aRaftNodeWithoutALeaderIsLeftOut() throws IOException {
+        write("04-raft.py", node("'cas'", "continue", new Defect("cas", "reply = {'type': 'error', 'code': 11}")));
+
+        assertEquals(0, run(false).exitCode());
+        assertEquals(List.of("04-raft.py"), programs(Fate.LEFT_OUT));
+    }
+
     /** Only its own first lines set the variable without which it crashes. */
     @ParameterizedTest
     @ValueSource(strings = {"#!/bin/sh\n", ""})

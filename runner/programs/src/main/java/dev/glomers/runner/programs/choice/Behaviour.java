@@ -29,7 +29,7 @@ final class Behaviour {
     private static final String LISTS = "txn-list-append";
     private static final String SET = "g-set";
 
-    /** For each workload of the challenges, a request that no other challenge sends. */
+    /** A request that only this workload sends. No challenge uses lin-kv, but Raft elects no leader within a probe. */
     private static final Map<String, String> OWN_REQUESTS = Map.of(
             "echo",
             "{\"type\": \"echo\", \"echo\": \"Please echo 1\"}",
@@ -41,6 +41,7 @@ final class Behaviour {
             "{\"type\": \"add\", \"delta\": 1}",
             "kafka",
             "{\"type\": \"send\", \"key\": \"1\", \"msg\": 1}",
+"lin-kv", "{\"type\": \"cas\", \"key\": 1, \"from\": 1, \"to\": 2}",
             REGISTERS,
             "{\"type\": \"txn\", \"txn\": [[\"w\", 1, 1]]}");
 
@@ -192,7 +193,8 @@ final class Behaviour {
         if (request == null) {
             return false;
         }
-        boolean hasRead = !Collections.disjoint(requests(history, OpType.OK), List.of("read", "poll"));
+        // The reads of lin-kv accept any value, so they show nothing.
+boolean hasRead = !workload.equals("lin-kv") && !Collections.disjoint(requests(history, OpType.OK), List.of("read", "poll"));
         if (!hasRead && !standsOut(reactionTo(request))) {
             return false;
         }

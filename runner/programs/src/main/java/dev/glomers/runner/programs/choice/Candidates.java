@@ -55,7 +55,7 @@ public final class Candidates {
                 found.addBinary(file);
             } else if (isScript(file) && NodeEvidence.mayStart(file, ProgramName.of(named, file), imports)) {
                 scripts.add(file);
-            } else if (Files.isExecutable(file)) {
+            } else if (Files.isExecutable(file) || isScript(file)) {
                 found.add(Candidate.of(file, Kind.PASSED_OVER, NO_EVIDENCE));
             }
         }

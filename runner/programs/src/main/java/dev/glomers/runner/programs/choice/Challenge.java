@@ -78,7 +78,7 @@ public record Challenge(String id, String workload, String title) {
     List<String> workloadWords() {
         return switch (workload) {
             case "unique-ids" -> List.of("unique", "uniqueid", "uniqueids", "id", "ids", "uid", "generate");
-            case "g-counter" -> List.of("counter", "counters", "gcounter");
+            case "g-counter" -> List.of("count", "counter", "counters", "gcounter");
             case "kafka" -> List.of("kafka", "log");
             case "txn-rw-register", "txn-list-append" -> List.of("txn", "txns", "txs", "transaction", "transactions");
             default ->

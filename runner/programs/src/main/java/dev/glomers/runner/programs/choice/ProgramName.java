@@ -28,7 +28,7 @@ record ProgramName(String path) {
     /** Other forms and misspellings of "efficient", which is often all that marks a solution of 3d, 3e or 5c. */
     private static final Pattern EFFICIENT = Pattern.compile("([Ee])f+[ie]+c[iea]+n(?:t|cy)");
 
-    /** Shorter words, such as {@code id} and {@code log}, are inside too many other words. */
+    /** Shorter words, such as {@code id} and {@code log}, are inside too many other words, and so is {@code count}. */
     private static final int MIN_INNER_WORD_LENGTH = 5;
 
     /** How well a name fits a challenge, from worst to best. */
@@ -101,7 +101,7 @@ record ProgramName(String path) {
     private List<String> wordsFor(Challenge challenge) {
         String text = String.join(" ", words(path));
         for (String word : challenge.workloadWords()) {
-            if (word.length() >= MIN_INNER_WORD_LENGTH) {
+            if (word.length() >= MIN_INNER_WORD_LENGTH && !word.equals("count")) {
                 text = text.replace(word, " " + word + " ");
             }
         }

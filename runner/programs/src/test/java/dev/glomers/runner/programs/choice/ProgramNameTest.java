@@ -57,6 +57,9 @@ final class ProgramNameTest {
         "singlenodekafka, 5a, TITLE",
         "defaultbroadcast, 3c, WORKLOAD",
         "txn-uncommitted, 6c, OTHER_CHALLENGE",
+        "count, 4, WORKLOAD",
+        "counter-b, 4, WORKLOAD",
+        "account, 4, NONE",
         "topology, 5a, NONE",
         "main, 1, NONE"
     })
