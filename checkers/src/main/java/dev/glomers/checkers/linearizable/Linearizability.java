@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -147,6 +148,10 @@ public record Linearizability<S, O>(Model<S, O> model, Function<Op, O> reading, 
                 objects.computeIfAbsent(key.apply(op), added -> new ArrayList<>())
                         .add(new Recorded<>(op, end, call));
             }
+        }
+        for (List<Recorded<O>> ofObject : objects.values()) {
+            Predicate<Call<O>> isUnseen = UnseenAdds.among(model, calls(ofObject));
+            ofObject.removeIf(each -> isUnseen.test(each.call));
         }
         return objects;
     }

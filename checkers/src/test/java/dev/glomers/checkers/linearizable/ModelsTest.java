@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ModelsTest {
@@ -59,6 +61,17 @@ class ModelsTest {
         String abbreviated = registers.replace(":write", ":w").replace(":read", ":r");
         assertEquals(Validity.VALID, judge(Models.multiRegister(), abbreviated));
         assertEquals(Validity.INVALID, judge(Models.multiRegister(), registers.replace(":read 2 6", ":read 2 7")));
+    }
+
+    @Test
+    void manyIndeterminateAddsThatNoReadReturnsLeaveASetItsVerdict() {
+        String adds = IntStream.rangeClosed(10, 49)
+                .mapToObj(element -> element + ": |-add " + element + "-?\n")
+                .collect(Collectors.joining());
+        String set = adds + "0:               |-add 1-| |-read => [1 10]-| |-read => [1 10 11]-|";
+        assertEquals(Validity.VALID, judge(Models.set(), set));
+        assertEquals(Validity.INVALID, judge(Models.set(), set.replace("[1 10 11]", "[1 11]")));
+        assertEquals(Validity.INVALID, judge(Models.set(), set.replace("[1 10", "[10")));
     }
 
     @Test
