@@ -1,7 +1,6 @@
 package dev.glomers.bench.hunt;
 
 import dev.glomers.bench.nemesis.Fault;
-import dev.glomers.bench.nemesis.FaultTrait;
 import dev.glomers.bench.nemesis.Split;
 import dev.glomers.bench.nemesis.VictimGroup;
 import dev.glomers.bench.nemesis.targeting.FaultTarget;
@@ -47,15 +46,14 @@ public final class OwedShapes {
                 .toList();
     }
 
-    private static Stream<VictimGroup> clusters(TestPlan plan) {
+    static Stream<VictimGroup> clusters(TestPlan plan) {
         boolean hasShapes = ServerSwarm.suits(plan)
                 && plan.faultModel().isAtLeast(FaultModel.V4)
                 && plan.faults().script().isEmpty()
                 && !plan.workload().sendsPairs();
-        return plan.faults().kinds().stream()
-                .filter(fault -> hasShapes && fault.has(FaultTrait.PARTITIONS))
-                .flatMap(fault -> VictimGroup.allOf(plan.victims(), fault).stream())
-                .filter(VictimGroup::isCluster);
+        return hasShapes
+                ? VictimGroup.partitionedClusters(plan.victims(), plan.faults().kinds()).stream()
+                : Stream.empty();
     }
 
     private static List<Split> made(VictimGroup cluster, TestPlan plan, History history) {

@@ -228,7 +228,7 @@ final class ServerSwarm implements Hunt {
         return withLatency(plan);
     }
 
-    private static TestPlan withLatency(TestPlan plan) {
+    static TestPlan withLatency(TestPlan plan) {
         if (plan.latency().meanMillis() > 0) {
             return plan;
         }

@@ -12,7 +12,9 @@ public enum FaultTiming {
     /** As a crash storm: many crashes in quick succession, each followed at once by a restart. */
     STORM,
     /** At the same times and with the same strength for each seed, which only chooses the victims. */
-    REGULAR;
+    REGULAR,
+    /** One partition after another, with each way to divide a cluster before any is repeated. */
+    SWEEP;
 
     /** Whether the times and targets follow from the seed alone, whatever the nodes do. Not part of the stable API. */
     public boolean isScheduled() {
@@ -21,7 +23,7 @@ public enum FaultTiming {
 
     /** Whether the nemesis watches the ops, steers the clients, and aims at injection points. Not part of the stable API. */
     public boolean followsTest() {
-        return this == EPISODES || this == STORM;
+        return this == EPISODES || this == STORM || this == SWEEP;
     }
 
     public String label() {

@@ -54,6 +54,17 @@ public enum Tuning {
     /** The next crash waits until an op has succeeded, or the points of a long recovery would hide those of usual work. */
     STORM_FULL_RECOVERY_ONE_IN(4),
 
+    // Sweeps of partitions.
+
+    /** A sweep lasts so many intervals of the nemesis. Longer ones would save little more, and cost more to shrink. */
+    SWEEP_INTERVALS(80),
+    /** Hunts have sweeps if a node needs this much CPU time to start. A JVM does, and a small native server does not. */
+    SWEEP_START_COST_MILLIS(250),
+    /** A node gets at most so many requests in an interval, which lets each side of a partition read and write. */
+    SWEEP_OPS_PER_NODE(10),
+    /** A partition that is like an earlier one outlasts the system's timeouts by as much as the first did. */
+    SWEEP_STANDOFF_ONE_IN(4),
+
     // The first fault of an episode: weights among the faults of the test.
 
     /** A reset takes no time, so a test can try it at many points. */

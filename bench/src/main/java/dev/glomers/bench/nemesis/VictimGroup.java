@@ -48,6 +48,15 @@ public record VictimGroup(Victims victims, Fault fault, List<String> nodes, bool
                 .toList();
     }
 
+    /** The clusters that the partitions among these faults can divide, once for each kind of partition. */
+    public static List<VictimGroup> partitionedClusters(Victims victims, List<Fault> faults) {
+        return faults.stream()
+                .filter(fault -> fault.has(FaultTrait.PARTITIONS))
+                .flatMap(fault -> allOf(victims, fault).stream())
+                .filter(VictimGroup::isCluster)
+                .toList();
+    }
+
     /** Whether a partition can have this shape, and would not be the same as a simpler one. */
     boolean allows(Split split) {
         return switch (split) {
@@ -114,8 +123,12 @@ public record VictimGroup(Victims victims, Fault fault, List<String> nodes, bool
      * reach both sides, since nobody else could see what a deposed leader responds.
      */
     public AimedOp partition(Split split, List<String> order, RandomGenerator random) {
+        return partition(split, order, fault != Fault.PARTITION_ONE_WAY || random.nextBoolean(), random);
+    }
+
+    /** @param dropsInbound whether the first node misses messages. Only a one-way partition may have false */
+    public AimedOp partition(Split split, List<String> order, boolean dropsInbound, RandomGenerator random) {
         boolean isOneWay = fault == Fault.PARTITION_ONE_WAY;
-        boolean dropsInbound = !isOneWay || random.nextBoolean();
         Grudge grudge = cut(split, order, dropsInbound, !isOneWay || !dropsInbound, random);
         List<String> inFront = Aim.without(victims.serving(), nodes);
         return AimedOp.of(

@@ -148,7 +148,7 @@ final class Schedule {
     private Episodes.Settings episodeSettings() {
         return new Episodes.Settings(
                 plan.faults().kinds(),
-                plan.faults().timing() == FaultTiming.STORM,
+                plan.faults().timing(),
                 Opening.of(plan.seed()),
                 nanos(plan.faults().intervalSeconds()),
                 nanos(plan.timeLimitSeconds() - warmupSeconds()),

@@ -10,6 +10,7 @@ import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.picture.Scene;
 import dev.glomers.checkers.text.Warning;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -35,6 +36,9 @@ public interface SessionObserver extends OpLog, NetworkLog {
     default boolean acceptsStartCost(int seconds) {
         return false;
     }
+
+    /** Takes the CPU time of a start of one node of a cluster, as measured or as the plan names it. */
+    default void startCosts(Duration cpuTime) {}
 
     @Override
     default void op(Op op) {}

@@ -19,6 +19,7 @@ import dev.glomers.checkers.text.Warning;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -90,6 +91,10 @@ final class SessionRecorder implements OpLog, NetworkLog, AutoCloseable {
 
     boolean acceptsStartCost(int seconds) {
         return observers.stream().anyMatch(observer -> observer.acceptsStartCost(seconds));
+    }
+
+    void startCosts(Duration cpuTime) {
+        observers.forEach(observer -> observer.startCosts(cpuTime));
     }
 
     boolean windsDownAt(double seconds) {

@@ -5,7 +5,9 @@ import dev.glomers.bench.nemesis.FaultTrait;
 import dev.glomers.bench.nemesis.VictimGroup;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.sim.FaultModel;
+import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The CPU time of a node's start, by which episodes ration their restarts. The plan names it, or an observer accepts a
@@ -16,17 +18,26 @@ record StartCost(Cluster cluster, SessionRecorder recorder) {
     int seconds() {
         TestPlan plan = cluster.plan();
         if (plan.settings().limits().startCostSeconds().isPresent()) {
-            return plan.settings().limits().startCostSeconds().getAsInt();
+            int named = plan.settings().limits().startCostSeconds().getAsInt();
+            recorder.startCosts(Duration.ofSeconds(named));
+            return named;
         }
         if (!plan.faultModel().isAtLeast(FaultModel.V4) || !hasCheaperFaults(plan)) {
             return 0;
         }
-        int measured = (int) replicasThatRestart(plan).stream()
+        recorder.startCosts(meanCpuTime(replicasHitBy(plan, fault -> true)));
+        int measured =
+                (int) meanCpuTime(replicasHitBy(plan, Fault::needsRestart)).toSeconds();
+        return measured > 0 && recorder.acceptsStartCost(measured) ? measured : 0;
+    }
+
+    private Duration meanCpuTime(List<String> nodes) {
+        double millis = nodes.stream()
                 .flatMap(id -> cluster.node(id).running().stream())
-                .mapToDouble(node -> node.cpuTime().toMillis() / 1000.0)
+                .mapToLong(node -> node.cpuTime().toMillis())
                 .average()
                 .orElse(0);
-        return measured > 0 && recorder.acceptsStartCost(measured) ? measured : 0;
+        return Duration.ofMillis((long) millis);
     }
 
     /** Without another way to stop nodes, a test with fewer crashes would only test less. */
@@ -35,9 +46,9 @@ record StartCost(Cluster cluster, SessionRecorder recorder) {
                 .anyMatch(fault -> fault == Fault.PAUSE || fault.has(FaultTrait.PARTITIONS));
     }
 
-    private static List<String> replicasThatRestart(TestPlan plan) {
+    private static List<String> replicasHitBy(TestPlan plan, Predicate<Fault> matches) {
         return plan.faults().kinds().stream()
-                .filter(Fault::needsRestart)
+                .filter(matches)
                 .flatMap(fault -> VictimGroup.allOf(plan.victims(), fault).stream())
                 .filter(VictimGroup::isCluster)
                 .flatMap(group -> group.nodes().stream())

@@ -2,6 +2,8 @@ package dev.glomers.bench.input.workload;
 
 import dev.glomers.bench.check.CheckDefinition;
 import dev.glomers.bench.check.CheckTrait;
+import dev.glomers.bench.check.LibraryChecker;
+import dev.glomers.bench.check.standin.DataType;
 import dev.glomers.bench.support.Enumeration;
 import dev.glomers.bench.workload.CheckScope;
 import dev.glomers.bench.workload.ScopedChecker;
@@ -11,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The checks of a workload, all of which must hold.
@@ -25,9 +28,16 @@ record WorkloadChecks(List<Check> checks, List<String> ignored) {
 
     ScopedChecker checker(WorkloadOptions options) {
         List<CheckScope> scopes = checks.stream()
-                .map(check -> new CheckScope(check.name(), List.copyOf(check.seen())))
+                .map(check -> new CheckScope(check.name(), List.copyOf(check.seen()), needsShortHistory(check)))
                 .toList();
         return new ScopedChecker(CombinedChecker.of(checks, options).withWarnings(warnings()), scopes);
+    }
+
+    /** A search for a linearization copes with objects that have few states, and with sets. A queue has one for each order. */
+    private static boolean needsShortHistory(Check check) {
+        List<DataType> cheap = List.of(DataType.REGISTER, DataType.COUNTER, DataType.LOCK, DataType.SET);
+        return LibraryChecker.of(check.name()).equals(Optional.of(LibraryChecker.LINEARIZABLE))
+                && check.data().map(CheckedData::type).filter(cheap::contains).isEmpty();
     }
 
     private List<String> warnings() {

@@ -27,7 +27,7 @@ import java.util.random.RandomGenerator;
  */
 final class EpisodeScheduler {
     /** With fewer ops before the first fault, a test that never recovers from it has too little evidence for a verdict. */
-    private static final int FIRST_SUCCESSES = 8;
+    static final int FIRST_SUCCESSES = 8;
 
     private static final int MAX_WRITES_OF_YOUTH = 3;
 

@@ -3,8 +3,10 @@ package dev.glomers.bench.nemesis.episode;
 import dev.glomers.bench.nemesis.AimedOp;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultContext;
+import dev.glomers.bench.nemesis.FaultTiming;
 import dev.glomers.bench.nemesis.Faults;
 import dev.glomers.bench.nemesis.Faults.Nemesis;
+import dev.glomers.bench.nemesis.VictimGroup;
 import dev.glomers.bench.nemesis.Victims;
 import dev.glomers.bench.nemesis.coverage.PointCoverage;
 import dev.glomers.bench.nemesis.point.PointTrigger;
@@ -25,8 +27,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects the {@link EpisodeScheduler} or the {@link CrashStorm} of a test with the interpreter. It turns their decisions
- * into ops of the nemesis, steers the clients, and passes on what happens in the test to the {@link Triggers}.
+ * Connects the {@link EpisodeScheduler}, the {@link CrashStorm} or the {@link PartitionSweep} of a test with the
+ * interpreter. It turns their decisions into ops of the nemesis, steers the clients, and passes on what happens in the
+ * test to the {@link Triggers}.
  */
 public final class Episodes implements NetworkLog {
     private static final String AWAIT = "await";
@@ -72,7 +75,7 @@ public final class Episodes implements NetworkLog {
     public record ClientOp(String f, String node, long invokedNanos, boolean mayWrite) {}
 
     /**
-     * @param isStorm whether a {@link CrashStorm} replaces the episodes, provided that the faults include a crash
+     * @param timing a storm needs a crash among the faults, and a sweep only partitions of clusters. Otherwise, episodes run
      * @param intervalNanos the order of magnitude of the system's timeouts
      * @param lengthNanos the time from the first wait until the time limit
      * @param allowsOvertime whether long outages may make the test longer than that
@@ -80,7 +83,7 @@ public final class Episodes implements NetworkLog {
      */
     public record Settings(
             List<Fault> kinds,
-            boolean isStorm,
+            FaultTiming timing,
             Opening opening,
             long intervalNanos,
             long lengthNanos,
@@ -159,7 +162,12 @@ public final class Episodes implements NetworkLog {
                 leader,
                 controls,
                 random);
-        if (settings.isStorm() && !injector.kinds(FaultInjector::isCrash).isEmpty()) {
+        List<VictimGroup> clusters = VictimGroup.partitionedClusters(victims, settings.kinds());
+        boolean canSweep = clusters.stream().map(VictimGroup::fault).toList().containsAll(settings.kinds());
+        if (settings.timing() == FaultTiming.SWEEP && canSweep) {
+            new PartitionSweep(injector, clusters).play();
+        } else if (settings.timing() == FaultTiming.STORM
+                && !injector.kinds(FaultInjector::isCrash).isEmpty()) {
             storm = new CrashStorm(injector, settings.opening());
             storm.play();
         } else {

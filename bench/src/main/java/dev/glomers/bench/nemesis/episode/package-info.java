@@ -15,7 +15,8 @@
  *       afford another restart.
  * </ol>
  *
- * <p>A {@code CrashStorm} can take the place of the scheduler. It uses the same parts for one crash after another.
+ * <p>A {@code CrashStorm} can take the place of the scheduler. It uses the same parts for one crash after another, as a
+ * {@code PartitionSweep} does for partitions.
  *
  * <p>Nothing here blocks. Each step is a {@code Script}, and {@code Episodes} hands its ops to the test's interpreter. Keep to
  * three rules when you change a script:

@@ -1,8 +1,10 @@
 package dev.glomers.runner.search.hunt;
 
 import dev.glomers.bench.explain.Signature;
+import dev.glomers.bench.hunt.Hunt;
 import dev.glomers.bench.hunt.Obligations;
 import dev.glomers.bench.hunt.OwedShapes;
+import dev.glomers.bench.hunt.Sweeps;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.checkers.Obligation;
 import dev.glomers.checkers.Observation;
@@ -12,6 +14,7 @@ import dev.glomers.runner.archive.InjectionFile;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.search.hunt.HuntRun.HuntPart;
 import dev.glomers.runner.search.hunt.HuntRun.Limits;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -26,12 +29,16 @@ final class CellSearch {
     private final long firstSeed;
     private final HuntPart part;
     private final boolean seeksCauses;
+    private final boolean maySweep;
     private final OpenItems openItems;
     private final CellLedger ledger = new CellLedger();
     private final CellCauses causes = new CellCauses();
 
     /** The seeds of earlier sessions, counted from the first seed. They are set before any test begins. */
     private final BitSet earlierSeeds = new BitSet();
+
+    /** Whether a test of this session has shown that the starts of the nodes are expensive. */
+    private volatile boolean doSweepsPayOff;
 
     /** A test, and the causes of earlier failures that it avoids. */
     record Assignment(HuntTest test, Avoidance avoidance) {}
@@ -43,6 +50,7 @@ final class CellSearch {
         this.part = part;
         PreparedTest test = cell.test(firstSeed);
         this.seeksCauses = !method.equals(HuntManifest.SEEDS) && test.plan().canAvoidFaults();
+        this.maySweep = Hunt.SWARM.equals(Hunt.byName().get(method)) && Sweeps.suit(test.plan());
         List<Obligation> owed = new ArrayList<>(HuntObservations.obligationsOf(cell, test));
         List<Obligation> shapes = OwedShapes.of(test.plan());
         // A single seed repeats one test, which need not have each shape.
@@ -82,11 +90,36 @@ final class CellSearch {
         int number = numberOf(seed);
         HuntTest drawn = HuntTest.of(cell, seed, method).aimedAt(openItems.awaitFor(number));
         HuntTest informed = drawn.learns() ? drawn.knowing(ledger.awaitFor(number)) : drawn;
-        Avoidance avoidance = drawn.mayAvoid()
-                ? causes.awaitFor(number)
-                        .forTest(number, drawn.test().plan().faults().kinds())
-                : Avoidance.NONE;
+        // Only a test that learns has waited for the earlier ones, which measure the cost of a start.
+        if (drawn.learns() && awaitIsSweepDue(number)) {
+            HuntTest sweep = HuntTest.sweep(cell, seed);
+            // A sweep would only repeat a failure that partitions are known to cause.
+            if (awaitAvoidance(sweep, number).equals(Avoidance.NONE)) {
+                return new Assignment(sweep, Avoidance.NONE);
+            }
+        }
+        Avoidance avoidance = awaitAvoidance(drawn, number);
         return new Assignment(informed.avoiding(avoidance.patterns()), avoidance);
+    }
+
+    private boolean awaitIsSweepDue(int number) throws InterruptedException {
+        return maySweep
+                && doSweepsPayOff
+                && Sweeps.isDue(number)
+                && openItems.awaitIsCoveredBy(CellLedger.testsKnownTo(number));
+    }
+
+    private Avoidance awaitAvoidance(HuntTest planned, int number) throws InterruptedException {
+        return planned.mayAvoid()
+                ? causes.awaitFor(number)
+                        .forTest(number, planned.test().plan().faults().kinds())
+                : Avoidance.NONE;
+    }
+
+    void noteStartCost(Duration cpuTime) {
+        if (Sweeps.payOff(cpuTime)) {
+            doSweepsPayOff = true;
+        }
     }
 
     /** Whether the search for the cause of this failure may begin with this test. */

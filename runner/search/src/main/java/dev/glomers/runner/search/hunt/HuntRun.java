@@ -266,7 +266,8 @@ public final class HuntRun {
                 observations -> {
                     soFar.set(observations);
                     search.openItems().show(observations);
-                });
+                },
+                search::noteStartCost);
         busyWorkers.incrementAndGet();
         Supplier<Duration> elapsed = SearchBudget.stopwatch();
         try {

@@ -5,6 +5,7 @@ import dev.glomers.bench.hunt.AddedLatency;
 import dev.glomers.bench.hunt.Hunt;
 import dev.glomers.bench.hunt.Obligations;
 import dev.glomers.bench.hunt.RareWrites;
+import dev.glomers.bench.hunt.Sweeps;
 import dev.glomers.bench.input.PlanFlags;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.nemesis.Fault;
@@ -61,19 +62,25 @@ public record HuntTest(
 
     /** @param method how to choose the conditions; {@code seeds} to use those of the cell */
     static HuntTest of(Cell cell, long seed, String method) {
-        return of(cell, cell.test(seed), seed, method);
+        return of(cell, cell.test(seed), seed, named(method));
+    }
+
+    static HuntTest sweep(Cell cell, long seed) {
+        return of(cell, cell.test(seed), seed, Sweeps::play);
+    }
+
+    private static Hunt named(String method) {
+        return Objects.requireNonNull(Hunt.byName().get(method), method);
     }
 
     /** The test that a release with this fault model has made of the seed. */
     static HuntTest inModel(FaultModel model, Cell cell, long seed, String method) {
         PreparedTest usual = cell.test(seed);
-        return of(cell, usual.withPlan(usual.plan().with(TestOption.FAULT_MODEL, model.label())), seed, method);
+        return of(cell, usual.withPlan(usual.plan().with(TestOption.FAULT_MODEL, model.label())), seed, named(method));
     }
 
-    private static HuntTest of(Cell cell, PreparedTest usual, long seed, String method) {
-        TestPlan drawn = mayVary(cell, seed)
-                ? Objects.requireNonNull(Hunt.byName().get(method), method).play(usual.plan(), seed)
-                : usual.plan();
+    private static HuntTest of(Cell cell, PreparedTest usual, long seed, Hunt hunt) {
+        TestPlan drawn = mayVary(cell, seed) ? hunt.play(usual.plan(), seed) : usual.plan();
         if (drawn.equals(usual.plan())) {
             return unvaried(cell, usual);
         }

@@ -52,6 +52,7 @@ import java.util.function.Predicate;
  * @param mustWindDown takes the timeout of a test that begins. See {@link BudgetShares#forTest}
  * @param onStatus is told about once a second how far a run has come
  * @param onObserved is told again and again what a test of pairs has shown so far
+ * @param onStartCost is told the CPU time of a start of one node of a cluster
  */
 public record HuntTestRunner(
         TestPool pool,
@@ -59,14 +60,15 @@ public record HuntTestRunner(
         Consumer<HuntTestResult.Failed> onFailure,
         Function<Duration, BooleanSupplier> mustWindDown,
         Consumer<TestStatus> onStatus,
-        Consumer<List<Observation>> onObserved) {
+        Consumer<List<Observation>> onObserved,
+        Consumer<Duration> onStartCost) {
     /** The name of a failure that vanished in a second run. */
     static final String NOT_REPRODUCIBLE = "not-reproducible";
 
     private static final Function<Duration, BooleanSupplier> NEVER = timeout -> () -> false;
 
     public HuntTestRunner(TestPool pool) {
-        this(pool, failure -> true, failed -> {}, NEVER, status -> {}, soFar -> {});
+        this(pool, failure -> true, failed -> {}, NEVER, status -> {}, soFar -> {}, cost -> {});
     }
 
     /**
@@ -146,7 +148,7 @@ public record HuntTestRunner(
 
     /** For a variation of a failed test, which must last as long as that did. */
     private HuntTestRunner withoutFiles() {
-        return new HuntTestRunner(pool, failure -> false, failed -> {}, NEVER, onStatus, soFar -> {});
+        return new HuntTestRunner(pool, failure -> false, failed -> {}, NEVER, onStatus, soFar -> {}, cost -> {});
     }
 
     private Attempt attempt(Cell cell, long seed, Path directory) throws IOException {
@@ -190,6 +192,11 @@ public record HuntTestRunner(
             @Override
             public boolean acceptsStartCost(int seconds) {
                 return planned.mayWindDown() && !mustWindDown.equals(NEVER);
+            }
+
+            @Override
+            public void startCosts(Duration cpuTime) {
+                onStartCost.accept(cpuTime);
             }
 
             @Override

@@ -119,6 +119,16 @@ final class OpenItems {
         return test < batches.size() ? batches.get(test) : List.of();
     }
 
+    /** Waits for so many of the first tests, and returns whether they have settled all that is owed. */
+    synchronized boolean awaitIsCoveredBy(int tests) throws InterruptedException {
+        while (ended.nextClearBit(0) < tests) {
+            wait();
+        }
+        return obligations.stream()
+                .filter(Obligation::isOwed)
+                .allMatch(each -> settledBy.getOrDefault(each, Integer.MAX_VALUE) < tests);
+    }
+
     /** How many more tests the open items need at least. It is 0 if there are none, or if more tests are of no use. */
     synchronized int testsLeft() {
         if (isAiming) {
