@@ -2,7 +2,7 @@
 @import dev.glomers.runner.report.answer.CaseAnswer
 @param Page page
 !{CaseAnswer first = page.comparisonsOfCases().stream().findFirst().orElse(null);}
-<section id="overview" data-metric="${first == null ? null : first.summary().metrics().get(0).label()}">
+<section id="overview" data-metrics="${first == null ? null : String.join(" ", first.summary().choice().metrics())}">
 @if(first == null || !first.name().isEmpty())
 <h2>${first == null ? "Metrics" : first.name()}</h2>
 @endif
@@ -15,6 +15,9 @@
 @if(first != null)
 <div class="numbers">
 @template.answerTable(table = first.table())
+@if(first.isOpen())
+<p class="quiet">More repeats may settle what is open: <code>glomers run --resume RUN --repeats N</code></p>
+@endif
 @if(!first.summary().isChosen())
 <p class="quiet">To change this comparison, add a line like this to the experiment: <code>${first.key()}</code></p>
 @endif

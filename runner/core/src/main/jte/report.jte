@@ -21,7 +21,7 @@
 @template.page(assets = Assets.REPORT, title = manifest.experiment() + " " + manifest.runId() + ": " + page.answer().headline(), content = @`
 <a class="skip" href="#cells">Skip to the table of tests</a>
 <header class="bar">
-<p><b>Glomers</b> <a href="../../index.html">all runs</a> <span class="quiet">/</span> <span>${manifest.experiment()}</span> <span class="quiet">${manifest.runId()}</span></p>
+<p><b>Glomers</b> <a href="../../index.html">all runs</a> <span class="quiet">/</span> <span>${manifest.experiment()}</span> <span class="quiet">${manifest.runId()} ${ProvenanceLines.inWords(manifest.provenance())}</span></p>
 <button type="button" id="theme" hidden>theme: auto</button>
 </header>
 <main>
@@ -30,7 +30,7 @@ $unsafe{Chart.shapes()}
 <h1>${manifest.question()}</h1>
 <div class="verdict">
 <p class="headline"><b class="sign ${page.answer().mark().label()}">${page.answer().mark().sign()}</b> ${page.answer().headline()}</p>
-<nav aria-label="parts of the report">@if(page.hasGridOfFaults() || !page.faults().rows().isEmpty())<a href="${page.hasGridOfFaults() ? "#verdicts" : "#faults"}">Faults</a> @endif@if(!page.scaled().isEmpty())<a href="#reaches">Scaling limits</a> @endif<a href="#cells">All tests</a> <a href="cells.csv">cells.csv</a>@if(!page.effects().isEmpty()) <a href="effects.csv">effects.csv</a>@endif</nav>
+<nav aria-label="parts of the report">@if(page.hasGridOfFaults() || !page.faults().rows().isEmpty())<a href="${page.hasGridOfFaults() ? "#verdicts" : "#faults"}">Faults</a> @endif@if(!page.scaled().isEmpty())<a href="#reaches">Scaling limits</a> @endif<a href="#cells">All tests</a> <a href="../../index.html#of-${manifest.experiment()}">History</a> <a href="cells.csv">cells.csv</a>@if(!page.effects().isEmpty()) <a href="effects.csv">effects.csv</a>@endif</nav>
 </div>
 @if(!page.hasOneTable())
 <p class="setup quiet">${page.setupWithFaults()}</p>
@@ -130,9 +130,6 @@ $unsafe{Chart.shapes()}
 @elseif(page.nodes() != null)
 @template.nodeTable(nodes = page.nodes(), addresses = page.addresses(), legend = page.answer().marks().keySet())
 @else
-@if(page.grid() != null && !page.hasGridOfFaults())
-@template.verdictGrid(grid = page.grid(), page = page)
-@endif
 !{var cards = page.cards();}
 @if(!cards.isEmpty())
 <section id="${page.grid() == null ? "verdicts" : "other-cases"}">

@@ -1,9 +1,10 @@
 @import dev.glomers.runner.report.answer.Answer
 @import dev.glomers.runner.report.answer.AnswerTable
+@import dev.glomers.runner.report.format.Markdown
 @param Answer answer
 !{AnswerTable table = answer.table();}
 @for(String sentence : answer.sentences())
-${sentence}
+$unsafe{Markdown.prose(sentence)}
 
 @endfor
 | |@for(String column : table.columns()) ${column} |@endfor
@@ -13,4 +14,4 @@ ${sentence}
 @endfor
 
 
-${table.noteWithBold()}
+$unsafe{Markdown.prose(table.noteWithBold())}

@@ -9,10 +9,10 @@
 
 ${page.setupOf(grid)}
 
-| design |@for(VerdictGrid.Heading heading : grid.headings(0)) ${heading.value()} |@endfor
+| design |@for(String fault : grid.columns()) ${fault} |@endfor
 | --- |@for(int i = 0; i < grid.columns().size(); i++) --- |@endfor
 @for(VerdictGrid.Row row : grid.rows())
-| **${row.value()}**<br>${page.programOf(row)} |@for(VerdictGrid.Slot slot : row.slots()) $unsafe{slot.chips().isEmpty() ? Numbers.NOTHING : slot.mark().sign() + " " + page.linked(slot.verdict(), slot.example())} |@endfor
+| **${row.value()}**<br>${page.programOf(row)} |@for(VerdictGrid.Slot slot : row.slots()) $unsafe{slot.cells().isEmpty() ? Numbers.NOTHING : slot.mark().sign() + " " + page.linked(slot.verdict(), slot.example())} |@endfor
 @endfor
 
 

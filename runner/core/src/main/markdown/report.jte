@@ -75,7 +75,7 @@ ${page.setupOf(answer)}
 
 @endfor
 @if(!page.comparisonsOfCases().isEmpty())
-A dot is one test, and lines mark the means of valid tests.
+A dot is one test, and a curve joins means.
 
 @endif
 @if(!beginsWithOverview)

@@ -149,12 +149,12 @@ final class PublishedResultsIT {
     }
 
     @Test
-    void theirIndexBeginsWithTheMatrixAndHasTheGridOfEachExperiment() throws IOException {
+    void theirIndexBeginsWithTheMatrixAndItsAnswer() throws IOException {
         List<String> parts =
                 List.of(Files.readString(RESULTS.resolve(INDEX)).split("<section class=\"experiment\"", -1));
 
         assertTrue(parts.get(1).startsWith(" id=\"of-matrix\""), parts.get(1));
-        parts.stream().skip(1).forEach(section -> assertTrue(section.contains("<table class=\"matrix\""), section));
+        assertTrue(parts.get(1).contains("class=\"highlight\""), parts.get(1));
     }
 
     @Test

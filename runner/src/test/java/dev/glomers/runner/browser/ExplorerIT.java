@@ -148,7 +148,7 @@ final class ExplorerIT {
 
         assertTrue(browser.texts("#overview .finding").get(0).startsWith("star has the fewest messages"));
         assertEquals(8, browser.all(".numbers tbody td").size());
-        assertEquals(24, browser.all(".explorer .plot a").size());
+        assertEquals(24, browser.all(".explorer .plot use").size());
     }
 
     @Test

@@ -141,12 +141,12 @@ final class KeyboardIT {
     }
 
     @Test
-    void theThemeAndTheGridAreReachedByKeysAlone() throws InterruptedException {
+    void theThemeAndTheTestsAreReachedByKeysAlone() throws InterruptedException {
         browser.open(report, 1280);
         tabTo("#theme");
         browser.focused().sendKeys(Keys.SPACE);
         assertEquals("theme: light", browser.the("#theme").getText());
-        tabTo("#grid .chip");
+        tabTo("#table a[href$='cell.html']");
         browser.focused().sendKeys(Keys.ENTER);
         browser.await("the cell's page", () -> browser.address().endsWith("/cell.html"));
     }
@@ -212,16 +212,6 @@ final class KeyboardIT {
                             + ".map(control => control.outerHTML)"),
                     page::toString);
         }
-    }
-
-    @Test
-    void aSlotOfManySeedsIsASumAndThoseThatFailed() throws IOException {
-        browser.open(seeds, 1280);
-        browser.picture("seeds-1280");
-        List<String> sums = browser.texts("#grid .sum");
-        assertEquals(4, sums.size(), "a sum for each of two strategies on two networks");
-        assertTrue(sums.stream().allMatch(sum -> sum.matches("(?s).*\\d+/30, .*%.*")), sums::toString);
-        assertTrue(browser.all("#grid a.chip").size() < 30, "only those that are not as expected");
     }
 
     @Test

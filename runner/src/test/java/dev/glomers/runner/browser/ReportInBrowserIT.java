@@ -165,25 +165,14 @@ final class ReportInBrowserIT {
     }
 
     @Test
-    void aLinkOfTheGridLeadsToTheCellsPageAndBack() throws InterruptedException {
+    void aLinkOfTheTableLeadsToTheCellsPageAndBack() throws InterruptedException {
         report(broadcast, 1280);
-        browser.the("#grid a[href='cells/" + CELL + "/cell.html']").click();
+        browser.the("#table a[href='cells/" + CELL + "/cell.html']").click();
         browser.await("the cell's page", () -> browser.address().endsWith("/cell.html"));
         assertTrue(browser.title().startsWith("star"), browser::title);
         assertEquals(2, browser.all(".plot").size(), "both charts are there");
         browser.the(".bar a[href$='report.html']").click();
         browser.await("the report", () -> browser.address().endsWith("/report.html"));
-    }
-
-    @Test
-    void theGridShowsTheChosenMetric() {
-        report(broadcast, 1280);
-        String messages = browser.the("#grid").getText();
-        browser.script("const select = [...document.querySelectorAll('#axes select')].at(-1);"
-                + "select.value = [...select.options].find(option => option.text === 'maximum stable latency').value;"
-                + "select.dispatchEvent(new Event('change')); return true;");
-        assertTrue(browser.the("#figures").getText().startsWith("numbers: maximum stable latency in ms"));
-        assertFalse(messages.equals(browser.the("#grid").getText()));
     }
 
     @Test
@@ -207,11 +196,12 @@ final class ReportInBrowserIT {
     }
 
     @Test
-    void theChartsAreOnTheFirstScreenAndTheFaultsAndTheGridFollow() {
+    void theChartIsOnTheFirstScreenAndTheFaultsAndTheTestsFollow() {
         report(broadcast, 1280);
-        assertTrue(browser.all(".explorer svg").get(0).getRect().getY() < 600);
+        var chart = browser.the(".explorer svg").getRect();
+        assertTrue(chart.getY() < 600, () -> chart.getY() + " px");
         assertEquals(
-                List.of("overview", "faults", "schedules", "verdicts"),
+                List.of("overview", "faults", "schedules", "tests"),
                 browser.script("return [...document.querySelectorAll('section[id]')].slice(0, 4).map(it => it.id)"));
     }
 

@@ -4,13 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.cli.Printed;
+import dev.glomers.runner.cli.common.ProcessArguments;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,9 +23,16 @@ final class NamedComparisonIT {
     @TempDir
     private Path directory = Path.of("");
 
+    @AfterEach
+    void forgetTheCommandLine() {
+        ProcessArguments.set(List.of());
+    }
+
     private Printed glomers(String... arguments) {
-        return Printed.by(Stream.concat(Stream.of(arguments), Stream.of("--results=" + directory.resolve("results")))
-                .toList());
+        List<String> line = new ArrayList<>(List.of(arguments));
+        line.add("--results=" + directory.resolve("results"));
+        ProcessArguments.set(line);
+        return Printed.asTyped(line);
     }
 
     private Printed run(int repeats, String flush) throws IOException {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public enum Assets {
     REPORT(
             "report charts sidebyside explorer overview faults",
-            "page run theme commands detail grid nodes table charts plot explorer marks start"),
+            "page run theme commands detail nodes table charts plot explorer marks start"),
     CELL("report charts faults", "page theme charts commands cell"),
     NODE("report node", ""),
     HUNT("report charts hunt", "page theme charts hunt"),

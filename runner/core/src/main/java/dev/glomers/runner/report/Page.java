@@ -14,7 +14,6 @@ import dev.glomers.runner.report.analysis.VerdictGrid;
 import dev.glomers.runner.report.answer.Answer;
 import dev.glomers.runner.report.answer.CaseAnswer;
 import dev.glomers.runner.report.answer.Overview;
-import dev.glomers.runner.report.chart.ChartData;
 import dev.glomers.runner.report.chart.DotChart;
 import dev.glomers.runner.report.chart.ExplorerData;
 import dev.glomers.runner.report.chart.Figure;
@@ -82,8 +81,7 @@ public record Page(
                 Answer.of(variation),
                 isMatrix ? FaultTable.of(variation) : FaultTable.NONE,
                 hasCharts && tuned != null
-                        ? TradeoffPicture.of(ChartData.of(run, addresses::of), tuned).stream()
-                                .toList()
+                        ? TradeoffPicture.of(tuned, addresses::of).stream().toList()
                         : List.of(),
                 hasCharts && CaseSummary.isMatrix(variation) ? EffectTable.csv(run) : "",
                 tuned,
@@ -110,7 +108,7 @@ public record Page(
     }
 
     public Chart chart(CaseAnswer comparison) {
-        return DotChart.of(comparison.summary(), ChartData.of(run(), addresses::of)::link);
+        return DotChart.of(comparison.summary());
     }
 
     public String chartFile(CaseAnswer comparison) {
@@ -201,7 +199,7 @@ public record Page(
     }
 
     public boolean hasGridOfFaults() {
-        return grid != null && grid.isOfFaults();
+        return grid != null;
     }
 
     public String setupOf(CaseAnswer comparison) {

@@ -37,7 +37,7 @@ record PageData(Variation variation, CellAddresses addresses, int longestText, M
     private static final int SHORTEST_TEXT = 120;
     private static final int WARNINGS_SHOWN = 5;
 
-    private record Column(String name, String words, String unit, String suffix) {}
+    private record Column(String name, String words, String unit, String suffix, String help) {}
 
     private record Mark(String name, String sign, String meaning) {}
 
@@ -88,7 +88,8 @@ record PageData(Variation variation, CellAddresses addresses, int longestText, M
                 metric.label(),
                 metric.words(),
                 metric.unit().name().toLowerCase(Locale.ROOT),
-                metric.unit().suffix());
+                metric.unit().suffix(),
+                metric.help().replace("`", ""));
     }
 
     private Map<String, Object> columns(List<Parameter> parameters, List<Metric> metrics) {

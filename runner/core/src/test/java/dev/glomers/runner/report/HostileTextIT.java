@@ -9,9 +9,11 @@ import dev.glomers.runner.archive.CellDetail;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.HostileTexts;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.ReportChoice;
 import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.archive.SampleDetails;
 import dev.glomers.runner.archive.SampleRuns;
+import dev.glomers.runner.report.analysis.Variation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +57,7 @@ final class HostileTextIT {
                 .expectValid();
         Path run = SampleRuns.write(Archive.open(folder), "trial", "Does it hold?", List.of(cell), 1);
         Archive.addDetail(run, "a", SampleDetails.of(List.of(new CellDetail.LastWords("n1", List.of(text, text)))));
-        Reports.write(Archive.read(run));
+        Reports.write(Variation.of(Archive.read(run), new ReportChoice(List.of("msgs-per-op"), "")));
         return run;
     }
 
@@ -71,7 +73,7 @@ final class HostileTextIT {
 
     private static void assertSafePages(Path run) throws IOException {
         String report = Files.readString(run.resolve("report.html"));
-        assertOnlyOurs("report.html", report, 2);
+        assertOnlyOurs("report.html", report, 3);
         assertOnlyOurs("cell.html", Files.readString(run.resolve("cells/a/cell.html")), 1);
     }
 

@@ -43,7 +43,13 @@ final class PublishedComparisonIT {
         assertTrue(compared(Metric.MSGS_PER_OP, 7.75, 1.083).isBetter());
         assertFalse(compared(Metric.MSGS_PER_OP, 1, 1.083).isBetter());
         assertFalse(compared(Metric.MSGS_PER_OP, 1, 1).isBetter());
-        assertTrue(compared(Metric.OPS, 238_845, 300_000).isBetter());
+        assertTrue(compared(Metric.OK_FRACTION, 0.5, 0.9).isBetter());
+    }
+
+    @Test
+    void operationsInVirtualTimeAreNotComparedWithThoseOfRealMachines() {
+        Run run = run(SampleCells.cell("a").with(Metric.OPS, 300).published(Metric.OPS, 200, "somebody", "", ""));
+        assertEquals(List.of(), PublishedComparison.of(run));
     }
 
     @Test

@@ -22,6 +22,7 @@ import java.util.TimeZone;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,7 +69,7 @@ final class ReportsIT {
             TimeZone.setDefault(TimeZone.getTimeZone("Pacific/Chatham"));
             Path matrix = reported(SampleRuns.broadcast(archive()));
             Golden.check("broadcast-report.md", matrix.resolve("report.md"));
-            Golden.check("broadcast-tradeoff.svg", matrix.resolve("report-tradeoff.svg"));
+
             Path cases = reported(SampleRuns.gossipGlomers(archive()));
             Golden.check("gossip-glomers-report.md", cases.resolve("report.md"));
             Path repeated = reported(SampleRuns.repeated(archive()));
@@ -99,7 +100,7 @@ final class ReportsIT {
     void thePageAsksForNothingFromANetwork() throws IOException {
         String page =
                 Files.readString(reported(SampleRuns.gossipGlomers(archive())).resolve("report.html"));
-        String withoutLinks = page.replace("<a href=\"https:", "");
+        String withoutLinks = page.replace("<a href=\"https:", "").replace("createElementNS(\"http:", "");
         assertFalse(withoutLinks.contains("http:"), "an address that is no link to a record");
         assertFalse(withoutLinks.contains("https:"), "an address that is no link to a record");
         assertFalse(
@@ -149,7 +150,7 @@ final class ReportsIT {
         Path run = reported(SampleRuns.write(archive(), "trial", "Does it hold?", List.of(cell), 0));
         String page = Files.readString(run.resolve("report.html"));
         assertFalse(page.contains("class=\"chart"), "an empty chart");
-        assertFalse(Files.exists(run.resolve("report-tradeoff.svg")), "an empty picture");
+        assertFalse(Files.exists(run.resolve("report-1-msgs-per-op.svg")), "an empty picture");
         assertTrue(page.contains("The test was not run."), "what there is");
     }
 
@@ -159,8 +160,10 @@ final class ReportsIT {
                 archive(),
                 "trial",
                 "Does it hold?",
-                List.of(SampleCells.cell("a").with(Metric.OP_P50, 30)),
-                1));
+                Stream.of("1", "2")
+                        .map(rate -> SampleCells.at(Map.of("rate", rate)).with(Metric.OP_P50, 30))
+                        .toList(),
+                2));
         Files.writeString(run.resolve("report-growth-msgs-per-op.svg"), "of an earlier report");
         Files.writeString(run.resolve("mine.svg"), "somebody's own");
         reported(run);
@@ -180,7 +183,7 @@ final class ReportsIT {
                 assertTrue(Files.exists(target), link.group());
                 links++;
             }
-            assertTrue(links > 5, links + " links");
+            assertTrue(links >= 3, links + " links");
         }
     }
 
@@ -215,10 +218,9 @@ final class ReportsIT {
     }
 
     @Test
-    void onlyTheChartsThatHaveSomethingToShowAreThere() throws IOException {
+    void aSingleTestGetsNoChart() throws IOException {
         String page = pageOf(SampleCells.cell("a").with(Metric.MSGS_PER_OP, 1));
-        assertFalse(page.contains("id=\"tradeoff\""), "no cell has a latency");
-        assertEquals(2, page.split("<figure", -1).length, "one metric has one chart");
+        assertFalse(page.contains("id=\"overview\""));
     }
 
     @Test
@@ -238,19 +240,18 @@ final class ReportsIT {
         Path run = reported(SampleRuns.broadcast(archive()));
         Pattern mark = Pattern.compile("href=\"#\\w+\" x=\"[\\d.%]+\" y=\"[\\d.]+\"");
         String page = Files.readString(run.resolve("report.html"));
-        for (String picture : List.of("tradeoff", "1-msgs-per-op", "1-stable-latency.p50")) {
-            String svg = Files.readString(run.resolve("report-" + picture + ".svg"));
-            List<String> marks = mark.matcher(svg.substring(svg.lastIndexOf("</defs>") + 1))
-                    .results()
-                    .map(MatchResult::group)
-                    .filter(location -> location.contains("%"))
-                    .toList();
-            assertTrue(marks.size() >= 4, picture + " has " + marks.size() + " marks");
-            assertEquals(
-                    List.of(),
-                    marks.stream().filter(location -> !page.contains(location)).toList(),
-                    picture);
-        }
+        String picture = "1-msgs-per-op";
+        String svg = Files.readString(run.resolve("report-" + picture + ".svg"));
+        List<String> marks = mark.matcher(svg.substring(svg.lastIndexOf("</defs>") + 1))
+                .results()
+                .map(MatchResult::group)
+                .filter(location -> location.contains("%"))
+                .toList();
+        assertTrue(marks.size() >= 4, picture + " has " + marks.size() + " marks");
+        assertEquals(
+                List.of(),
+                marks.stream().filter(location -> !page.contains(location)).toList(),
+                picture);
     }
 
     @Test

@@ -3,11 +3,19 @@ package dev.glomers.runner.cli.summary;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.cli.common.Terminal;
+import dev.glomers.runner.report.answer.Alternative;
 import dev.glomers.runner.report.answer.AnswerTable;
+import dev.glomers.runner.report.effects.MetricChange;
+import dev.glomers.runner.report.effects.Sample;
+import dev.glomers.runner.report.format.Numbers;
+import dev.glomers.runner.report.format.SafeText;
+import dev.glomers.runner.report.format.StatusMark;
 import dev.glomers.runner.report.index.History;
 import dev.glomers.runner.report.index.RunStep;
 import dev.glomers.runner.report.index.StepSearch;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The metrics of an experiment from run to run, and then the runs at which they changed. */
@@ -24,8 +32,7 @@ public record HistoryScreen(Terminal terminal, History history) {
                 .distinct()
                 .limit(MAX_CONFIGURATIONS)
                 .toList();
-        AnswerTable table =
-                history.table(runs, chosen.isEmpty() ? history.reportedMetrics() : chosen, configurations, steps);
+        AnswerTable table = table(runs, chosen.isEmpty() ? history.reportedMetrics() : chosen, configurations, steps);
         new AnswerText(terminal, history.heading(), table, List.of(), table.rows())
                 .lines()
                 .forEach(terminal::println);
@@ -46,5 +53,35 @@ public record HistoryScreen(Terminal terminal, History history) {
             terminal.text("Since " + history.runs().get(run).label() + ":");
             remarks.forEach(remark -> terminal.detail(remark.text()));
         });
+    }
+
+    /** A row for each of these runs, with its means, and the ratio of each step. */
+    private AnswerTable table(
+            List<Integer> shown, List<Metric> metrics, List<String> configurations, List<RunStep> steps) {
+        Map<List<?>, MetricChange> changes = RunStep.byPlace(steps);
+        List<AnswerTable.Row> rows = new ArrayList<>();
+        for (int index : shown) {
+            History.Entry run = history.runs().get(index);
+            List<AnswerTable.Entry> entries = new ArrayList<>();
+            for (Metric metric : metrics) {
+                for (String id : configurations) {
+                    Sample sample = Alternative.sample(run.repeats(id), metric);
+                    MetricChange change = changes.get(List.of(index, id, metric));
+                    entries.add(new AnswerTable.Entry(
+                            Numbers.figure(metric, sample.size() == 0 ? null : sample.mean(), List.of(0.0)),
+                            StatusMark.GOOD,
+                            change == null ? "" : change.brief(),
+                            false,
+                            sample.size() == 0 ? 0 : sample.mean()));
+                }
+            }
+            rows.add(new AnswerTable.Row(
+                    run.version(), StatusMark.ofAll(run.run().cells()), entries));
+        }
+        return new AnswerTable(
+                metrics.stream().map(Numbers::nameWithUnit).toList(),
+                configurations.stream().map(SafeText::visible).toList(),
+                rows,
+                "Means of the repeats. A ratio marks a step; those with ? may be chance.");
     }
 }

@@ -7,6 +7,7 @@ import dev.glomers.bench.check.evidence.VerdictBasis;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.session.divergence.ComparisonText;
 import dev.glomers.bench.support.Enumeration;
+import dev.glomers.bench.support.ShellWords;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellGroup;
@@ -284,6 +285,11 @@ public record RunScreen(Terminal terminal, Run run) {
                             alike.get(0).getValue()));
         }
         printLoad();
+        if (run.manifest().argv().stream().anyMatch(word -> word.startsWith("--revision"))) {
+            terminal.pasteable(
+                    "To see at which commit it changed: ",
+                    TestHints.forThisShell("glomers show " + ShellWords.quoted(run.directory()) + " --by run"));
+        }
         FateLines.print(terminal, run);
         printVerdict();
     }

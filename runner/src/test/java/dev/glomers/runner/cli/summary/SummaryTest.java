@@ -239,7 +239,7 @@ final class SummaryTest {
         String text = screenWhoseLastTestFails(40, number -> SampleCells.at(Map.of("batch", "" + number)));
 
         assertTrue(text.contains("more rows, in the report"), text);
-        assertTrue(text.contains("40 ✗ 1/1"), text);
+        assertTrue(text.contains("40 ✗ 40 1/1 not valid"), text);
     }
 
     @Test

@@ -11,7 +11,7 @@ import java.util.List;
  * @param cases the cells of each; empty unless the run has several such cases
  */
 public record FaultCases(List<List<CellRecord>> cases) {
-    /** Each case's charts and sentences fill about one screen. */
+    /** More default comparisons would bury the grid. */
     private static final int MAX_CHARTED = 3;
 
     public static FaultCases of(Variation variation) {

@@ -38,10 +38,6 @@ public record Parameter(String name, List<String> values, boolean numeric) {
         return cell.parameters().getOrDefault(name, Numbers.NOTHING);
     }
 
-    static List<String> valuesOf(CellRecord cell, List<Parameter> parameters) {
-        return parameters.stream().map(parameter -> parameter.of(cell)).toList();
-    }
-
     boolean varies() {
         return values.size() > 1;
     }

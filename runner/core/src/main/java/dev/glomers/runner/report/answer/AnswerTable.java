@@ -34,14 +34,13 @@ public record AnswerTable(List<String> headings, List<String> subheadings, List<
     }
 
     /**
-     * @param value a mean, or how many tests failed; empty if the mark says it all
-     * @param ratio to the first design or value; with a question mark if it may be chance, and empty if it is too small to matter
+     * @param value a mean; empty if the mark says it all
+     * @param ratio to the first design or value; with a question mark if it may be chance, and empty if it is too small to matter.
+     *     After a failure, it counts the tests that were not valid
      * @param isBest whether the design is clearly better than all others that are within the limits
      * @param mean the value as a number, for a bar; 0 if there is none
      */
     public record Entry(String value, StatusMark mark, String ratio, boolean isBest, double mean) {
-
-        static final Entry UNTESTED = of("", StatusMark.ABSENT);
 
         static Entry of(String value, StatusMark mark) {
             return new Entry(value, mark, "", false, 0);

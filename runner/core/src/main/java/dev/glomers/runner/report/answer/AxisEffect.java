@@ -1,7 +1,6 @@
 package dev.glomers.runner.report.answer;
 
 import static java.util.Comparator.comparingDouble;
-import static java.util.Comparator.comparingInt;
 import static java.util.stream.Collectors.joining;
 
 import dev.glomers.bench.plan.TestOption;
@@ -12,8 +11,12 @@ import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.analysis.Dimension;
 import dev.glomers.runner.report.effects.ComparisonFamily;
 import dev.glomers.runner.report.effects.MetricChange;
+import dev.glomers.runner.report.effects.Sample;
+import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.report.format.SettingWords;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -37,10 +40,13 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
         }
         String beginning = picksWorst()
                 ? "Compared with " + axis.words(0) + ", the " + metric.words() + " "
-                : "From " + range(0, axis.size() - 1) + ", the " + metric.words() + " ";
+                : "From " + range(0, lastMeasured()) + ", the " + metric.words() + " ";
         if (changes.size() <= MAX_CLAUSES) {
             return Optional.of(Finding.sentence(
                     beginning, changes.stream().map(this::clause).toList()));
+        }
+        if (picksWorst()) {
+            return Optional.of(Finding.sentence(beginning, ranges()));
         }
         List<Change> bySize = changes.stream()
                 .sorted(comparingDouble((Change it) -> it.judged().share())
@@ -51,14 +57,25 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
                 List.of(clause(bySize.get(bySize.size() - 1)), clause(bySize.get(0)))));
     }
 
+    private int lastMeasured() {
+        return contests.stream()
+                .flatMap(it -> it.measured(metric).stream())
+                .mapToInt(Alternative::index)
+                .max()
+                .orElse(0);
+    }
+
     private boolean picksWorst() {
         return !axis.isNumeric() && axis.size() > 2;
     }
 
     private Change change(Contest contest) {
-        Alternative from = contest.measured(metric).get(0);
         List<Alternative> candidates = picksWorst() ? rankedBesideFirst(contest) : contest.measured(metric);
-        Alternative to = candidates.get(candidates.size() - 1);
+        return change(contest, candidates.get(candidates.size() - 1));
+    }
+
+    private Change change(Contest contest, Alternative to) {
+        Alternative from = contest.measured(metric).get(0);
         return new Change(contest, from, to, to.changeFrom(from, metric, family));
     }
 
@@ -69,39 +86,63 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
 
     /** {@code 5 to 25 nodes}, {@code no faults to partitions}. */
     private String range(int from, int to) {
-        return axis.isNumeric()
+        return axis.isNumeric() || Axes.isOption(axis.name()) && !axis.name().equals(Axes.NEMESIS)
                 ? SettingWords.label(
                         axis.name(),
                         axis.values().get(from) + " to " + axis.values().get(to))
                 : axis.words(from) + " to " + axis.words(to);
     }
 
-    /** {@code had a higher mean in 4 and a lower mean in 1 of 6 settings (clear in 3)}. */
-    private String tally(List<Change> changes) {
-        List<Change> counted = changes.stream()
-                .filter(it -> picksWorst() ? isHarm(it.judged()) : it.judged().exceedsThreshold())
+    /** {@code clearly rose in 4 and clearly fell in 1 of 6 settings}. */
+    private static String tally(List<Change> changes) {
+        List<String> counts = new ArrayList<>();
+        CellGroup.by(
+                        changes.stream()
+                                .map(Change::judged)
+                                .filter(MetricChange::isClear)
+                                .toList(),
+                        AxisEffect::verb)
+                .forEach((verb, alike) -> counts.add("clearly " + verb + " in " + alike.size()));
+        return (counts.isEmpty() ? "changed clearly in none" : Enumeration.and(counts)) + " of " + changes.size()
+                + " settings";
+    }
+
+    /** For many contests, the range of each value that clearly hurts, the worst first: {@code rose under kills (22 × to 73 ×)}. */
+    private List<Finding> ranges() {
+        List<Change> harms = contests.stream()
+                .filter(contest -> contest.alternatives().get(0).has(metric))
+                .flatMap(contest -> contest.measured(metric).stream().map(to -> change(contest, to)))
+                .filter(it -> isHarm(it.judged()))
+                .sorted(comparingDouble(it -> metric.lessIsBetter()
+                        ? -it.judged().after()
+                        : it.judged().after()))
                 .toList();
-        List<String> counts = CellGroup.by(
-                        counted,
-                        it -> picksWorst()
-                                ? "under " + axis.words(it.to().index())
-                                : it.judged().isRise() ? "a higher mean" : "a lower mean")
-                .entrySet()
-                .stream()
-                .sorted(comparingInt(it -> -it.getValue().size()))
-                .map(it -> it.getKey() + " in " + it.getValue().size())
-                .toList();
-        if (counts.isEmpty()) {
-            return (picksWorst() ? "got clearly worse" : "changed clearly") + " in none of " + changes.size()
-                    + " settings";
+        List<Finding> clauses = new ArrayList<>();
+        CellGroup.by(
+                        harms.stream().filter(it -> it.judged().isClear()).toList(),
+                        it -> it.to().index())
+                .forEach((value, clear) -> {
+                    boolean hasRatios =
+                            clear.stream().allMatch(it -> it.judged().hasRatio());
+                    List<String> sizes = clear.stream()
+                            .map(Change::judged)
+                            .sorted(comparingDouble(it -> hasRatios ? it.ratio() : it.after()))
+                            .map(it -> hasRatios ? it.ratioText() : Numbers.mean(metric, it.after()))
+                            .distinct()
+                            .toList();
+                    String range = sizes.get(0) + (sizes.size() > 1 ? " to " + sizes.get(sizes.size() - 1) : "");
+                    String share = clear.size() < contests.size()
+                            ? " in " + clear.size() + " of " + contests.size() + " settings"
+                            : "";
+                    clauses.add(new Finding(
+                            (clauses.isEmpty() ? verb(clear.get(0).judged()) + " " : "") + "under " + axis.words(value)
+                                    + " (" + range + share + ")",
+                            false));
+                });
+        if (clauses.isEmpty()) {
+            clauses.add(harms.isEmpty() ? new Finding("got clearly worse in no setting", false) : clause(harms.get(0)));
         }
-        long clear = counted.stream().filter(it -> it.judged().isClear()).count();
-        return "had %s%s of %s settings (a clear change in %s)"
-                .formatted(
-                        picksWorst() ? "the worst mean " : "",
-                        Enumeration.and(counts),
-                        changes.size(),
-                        clear == 0 ? "none" : clear);
+        return clauses;
     }
 
     private boolean isHarm(MetricChange change) {
@@ -113,8 +154,12 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
         String where = new SettingScope(contests).of(List.of(change.contest()));
         String figures =
                 Numbers.figure(metric, judged.before(), List.of(0.0)) + " → " + Numbers.mean(metric, judged.after());
+        List<Double> values = List.copyOf(change.to().sample(metric).bySeed().values());
+        if (judged.after() != 0 && values.contains(0.0)) {
+            figures += ", though 0 in " + Collections.frequency(values, 0.0) + " of " + values.size() + " tests";
+        }
         // Failed and excluded configurations have no mean.
-        if (change.from().index() > 0 || !picksWorst() && change.to().index() < axis.size() - 1) {
+        if (change.from().index() > 0 || !picksWorst() && change.to().index() < lastMeasured()) {
             figures += " from " + range(change.from().index(), change.to().index());
         }
         if (picksWorst()) {
@@ -124,7 +169,8 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
                 ? (verb(judged) + " " + factor(judged)).strip()
                 : "showed no clear change";
         return new Finding(
-                verb + where + " (" + figures + growth(change) + turningPoint(change) + ")", judged.isOpen());
+                verb + where + " (" + figures + growth(change) + turningPoint(change) + ")" + beyond(change),
+                judged.isOpen());
     }
 
     private Finding worst(Change change, String where, String figures) {
@@ -173,7 +219,7 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
         double to = axis.numbers().get(change.to().index());
         if (to > from && axis.name().equals(TestOption.LATENCY.label()) && metric.unit() == Metric.Unit.MILLIS) {
             return ", " + UnitFormat.threeDigits(Math.abs(judged.after() - judged.before()) / (to - from))
-                    + " ms per ms";
+                    + " ms per ms on average";
         }
         double doublings = StrictMath.log(to / from) / StrictMath.log(2);
         return from > 0 && doublings > 1 && judged.hasRatio()
@@ -189,5 +235,15 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
                         .allMatch(end -> it.changeFrom(end, metric, family).isClear()))
                 .map(it -> ", but " + Numbers.mean(metric, it.mean(metric)) + " with " + axis.words(it.index()))
                 .collect(joining());
+    }
+
+    /** What the last value has measured, if its tests have failed. */
+    private String beyond(Change change) {
+        Alternative last = change.contest().alternatives().get(axis.size() - 1);
+        return Sample.meanOf(last.cells(), metric)
+                .filter(any -> !last.has(metric) && last.failures() > 0)
+                .map(mean -> ", and reached " + Numbers.mean(metric, mean) + " in the failing configuration with "
+                        + axis.words(last.index()))
+                .orElse("");
     }
 }

@@ -95,7 +95,9 @@ public record CaseAnswer(CaseSummary summary, List<Contest> contests, Comparison
         if (values.isEmpty()) {
             return List.of(new Finding("No test measured " + metric.label() + ".", false));
         }
-        if (values.size() > 1 && values.stream().distinct().count() == 1) {
+        if (values.size() > 1
+                && cells().stream().noneMatch(Alternative::hasFailed)
+                && values.stream().distinct().count() == 1) {
             return List.of(new Finding(
                     "The %s stayed at %s in %s %s tests."
                             .formatted(

@@ -2,7 +2,6 @@ package dev.glomers.runner.report.answer;
 
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.report.analysis.CaseSummary;
-import dev.glomers.runner.report.analysis.FaultCases;
 import dev.glomers.runner.report.analysis.ScalingSeries;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.analysis.VerdictGrid;
@@ -21,10 +20,10 @@ public record Overview(String name, List<CellRecord> cells, List<String> sentenc
 
     /** Which faults break which of the cases that vary only the nemesis. */
     public static Optional<Overview> ofFaults(Variation variation) {
-        if (FaultCases.of(variation).cases().isEmpty()) {
-            return Optional.empty();
-        }
-        VerdictGrid grid = VerdictGrid.of(variation).orElseThrow();
+        return VerdictGrid.of(variation).map(Overview::of);
+    }
+
+    private static Overview of(VerdictGrid grid) {
         List<AnswerTable.Row> rows = new ArrayList<>();
         List<String> notes = new ArrayList<>();
         for (VerdictGrid.Row row : grid.rows()) {
@@ -32,21 +31,18 @@ public record Overview(String name, List<CellRecord> cells, List<String> sentenc
             if (!arguments.isEmpty()) {
                 notes.add(SafeText.visible(row.value()) + " has " + arguments + ".");
             }
-            Stream<AnswerTable.Entry> entries = row.slots().stream()
-                    .map(slot -> slot.chips().isEmpty()
-                            ? AnswerTable.Entry.UNTESTED
-                            : AnswerTable.Entry.of("", slot.mark()));
+            Stream<AnswerTable.Entry> entries = row.slots().stream().map(slot -> AnswerTable.Entry.of("", slot.mark()));
             rows.add(new AnswerTable.Row(
                     SafeText.visible(row.value()), StatusMark.ofAll(row.cells()), entries.toList()));
         }
         List<String> faults = grid.columns().stream()
-                .map(column -> SettingWords.label(Axes.NEMESIS, column.get(0)))
+                .map(column -> SettingWords.label(Axes.NEMESIS, column))
                 .toList();
-        return Optional.of(new Overview(
+        return new Overview(
                 "faults",
                 grid.cells(),
                 Shortfalls.sentences(grid.cells(), true),
-                new AnswerTable(faults, List.of(""), rows, String.join(" ", notes))));
+                new AnswerTable(faults, List.of(""), rows, String.join(" ", notes)));
     }
 
     /** How far each case goes, if several cases vary one number each, and are not compared as designs. */

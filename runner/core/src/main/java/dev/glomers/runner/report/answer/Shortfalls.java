@@ -54,7 +54,8 @@ final class Shortfalls {
                     (total == 1 ? "the test" : UnitFormat.count(count) + " of " + Plural.of(total, "test")) + where;
             String end = isExpected ? ", as expected." : ".";
             return designs.get(0).isEmpty()
-                    ? Character.toUpperCase(tests.charAt(0)) + tests.substring(1) + " " + verb(count) + end
+                    ? Character.toUpperCase(tests.charAt(0)) + tests.substring(1) + " "
+                            + (limit.isEmpty() ? (count == 1 ? "is" : "are") + " not valid" : verb(count)) + end
                     : Enumeration.some(designs, 4) + (designs.size() > 1 ? " each " : " ") + verb(designs.size())
                             + " in " + tests + end;
         }

@@ -7,6 +7,7 @@ import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.analysis.Parameter;
+import dev.glomers.runner.report.effects.Sample;
 import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.report.format.StatusMark;
@@ -79,14 +80,22 @@ record TableLayout(CaseAnswer answer) {
                         winner.equals(Optional.of(each.name())),
                         each.mean(metric)));
             } else {
-                String failures = each.failures() == 0
-                        ? ""
-                        : each.failures() + "/" + each.cells().size();
-                entries.add(AnswerTable.Entry.of(
-                        each.mark(metric) == StatusMark.GOOD ? "n/a" : failures, each.mark(metric)));
+                entries.add(withoutMean(each, metric));
             }
         }
         return entries;
+    }
+
+    /** What failed tests have measured is shown, but not compared. */
+    private static AnswerTable.Entry withoutMean(Alternative tests, Metric metric) {
+        StatusMark mark = tests.mark(metric);
+        String value = Sample.meanOf(tests.cells(), metric)
+                .map(mean -> Numbers.figure(metric, mean))
+                .orElse(mark == StatusMark.GOOD ? "n/a" : "");
+        String failures = tests.failures() == 0
+                ? ""
+                : tests.failures() + "/" + tests.cells().size() + " not valid";
+        return new AnswerTable.Entry(value, mark, failures, false, 0);
     }
 
     private String note(List<AnswerTable.Row> rows) {
@@ -94,12 +103,14 @@ record TableLayout(CaseAnswer answer) {
                 rows.stream().flatMap(row -> row.entries().stream()).toList();
         List<String> notes = new ArrayList<>();
         notes.add(CellGroup.areRepeated(CellGroup.of(answer.cells())) ? "Means of the repeats." : "Single tests.");
-        if (entries.stream().anyMatch(entry -> !entry.ratio().isEmpty())) {
+        if (entries.stream()
+                .anyMatch(
+                        entry -> !entry.ratio().isEmpty() && (entry.mean() != 0 || entry.mark() == StatusMark.GOOD))) {
             boolean hasReference = answer.contests().stream()
                     .allMatch(it -> answer.summary().metrics().stream()
                             .allMatch(it.alternatives().get(0)::has));
             notes.add("Ratios are to " + answer.summary().by().labels().get(0)
-                    + (hasReference ? "" : ", or to the first value with a mean")
+                    + (hasReference ? "" : ", or to the first valid value")
                     + (entries.stream().anyMatch(AnswerTable.Entry::mayBeChance)
                             ? "; those with ? may be chance."
                             : "."));
@@ -113,9 +124,14 @@ record TableLayout(CaseAnswer answer) {
                     + Enumeration.and(answer.summary().confounders()) + ".");
         }
         if (hasMeanBelow(1, Metric.STABLE_P50, Metric.STABLE_P95, Metric.STABLE_P99, Metric.STABLE_MAX)) {
-            notes.add("Stable latency can be below one hop, as reads wait behind messages unless overtaking is on.");
+            notes.add(
+                    "Stable latency is a lower bound, here below one hop. A higher rate and overtaking: true make it more exact.");
         }
-        if (hasMeanBelow(HELD_LATENCIES, Metric.OP_P50, Metric.OP_P95, Metric.OP_P99, Metric.OP_MAX)) {
+        if (answer.summary().metrics().contains(Metric.OK_FRACTION)) {
+            notes.add("A refused request, such as a cas that finds another value, is no success.");
+        }
+        if (Axes.value(answer.cells().get(0), TestOption.OVERTAKING.label()).equals("false")
+                && hasMeanBelow(HELD_LATENCIES, Metric.OP_P50, Metric.OP_P95, Metric.OP_P99, Metric.OP_MAX)) {
             notes.add("Operation latency includes waits behind other messages, unless overtaking is on.");
         }
         return String.join(" ", notes);
@@ -134,9 +150,8 @@ record TableLayout(CaseAnswer answer) {
     private static double longestHoldMs(CellRecord cell) {
         String latency = Axes.value(cell, TestOption.LATENCY.label());
         // Requests over TCP never wait for other connections, and the workloads that send them are not built in.
-        boolean holdsRequests = Axes.value(cell, TestOption.OVERTAKING.label()).equals("false")
-                && Workloads.names().contains(Parameter.valueOf(cell, "workload"))
-                && Axes.isNumber(latency);
+        boolean holdsRequests =
+                Workloads.names().contains(Parameter.valueOf(cell, "workload")) && Axes.isNumber(latency);
         return holdsRequests && Double.parseDouble(latency) > HARNESS_DELAY_MS ? Double.parseDouble(latency) : 0;
     }
 }

@@ -20,6 +20,7 @@ import java.util.TreeMap;
  */
 public record ChartView(CaseSummary summary, Optional<Dimension> lines, Optional<Dimension> panels) {
     private static final int MAX_PANELS = 3;
+    private static final int MAX_ROWS = 12;
 
     public static ChartView of(CaseSummary summary) {
         List<Dimension> free = new ArrayList<>(summary.axesBeside(summary.by()));
@@ -30,7 +31,11 @@ public record ChartView(CaseSummary summary, Optional<Dimension> lines, Optional
         return new ChartView(
                 summary,
                 lines,
-                free.stream().filter(axis -> axis.size() <= MAX_PANELS).findFirst());
+                free.stream()
+                        .filter(axis -> axis.size() <= MAX_PANELS
+                                && (summary.by().isNumeric()
+                                        || axis.size() * summary.by().size() <= MAX_ROWS))
+                        .findFirst());
     }
 
     /** The index of the first value that has the most tests. If one condition varies at a time, all curves share it. */
@@ -46,10 +51,5 @@ public record ChartView(CaseSummary summary, Optional<Dimension> lines, Optional
         lines.ifPresent(pinned::remove);
         panels.ifPresent(pinned::remove);
         return pinned;
-    }
-
-    /** The index of the test's line. */
-    int line(CellRecord cell) {
-        return lines.map(axis -> axis.indexOf(cell)).orElse(0);
     }
 }

@@ -16,17 +16,18 @@ import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.report.analysis.TunedRun;
 import dev.glomers.runner.report.chart.Figure.Picture;
 import dev.glomers.runner.report.effects.Sample;
 import dev.glomers.runner.report.format.Bound;
 import dev.glomers.runner.report.format.Numbers;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -40,7 +41,7 @@ public final class TradeoffPicture {
     private static final int HEIGHT = 230;
     private static final int MAX_NAMED = 12;
 
-    private record Rival(String name, CellGroup tests) {
+    private record Rival(String name, CellGroup tests, String address) {
         private double value(Metric metric) {
             return Sample.meanOf(tests.cells(), metric).orElseThrow();
         }
@@ -54,15 +55,15 @@ public final class TradeoffPicture {
         }
     }
 
-    private final ChartData chartData;
+    private final RunManifest manifest;
     private final Metric x;
     private final Metric y;
     private final List<Rival> rivals;
     private final List<Line> lines = new ArrayList<>();
     private final List<Point> stars = new ArrayList<>();
 
-    private TradeoffPicture(ChartData chartData, List<Rival> all, Metric x, Metric y) {
-        this.chartData = chartData;
+    private TradeoffPicture(RunManifest manifest, List<Rival> all, Metric x, Metric y) {
+        this.manifest = manifest;
         this.x = x;
         this.y = y;
         this.rivals = all.stream()
@@ -73,9 +74,9 @@ public final class TradeoffPicture {
     }
 
     /** What {@code tune} minimized, against the metrics with limits and the latencies. */
-    public static Optional<Figure> of(ChartData chartData, TunedRun tuned) {
+    public static Optional<Figure> of(TunedRun tuned, Function<CellRecord, String> addresses) {
         List<Rival> rivals = tuned.settings().stream()
-                .map(setting -> new Rival(tuned.name(setting), setting))
+                .map(setting -> new Rival(tuned.name(setting), setting, addresses.apply(setting.first())))
                 .toList();
         List<Metric> metrics = Stream.concat(tuned.metrics().stream(), LATENCIES.stream())
                 .distinct()
@@ -83,7 +84,7 @@ public final class TradeoffPicture {
 
         Map<String, Picture> choices = new LinkedHashMap<>();
         for (Metric across : metrics.subList(1, metrics.size())) {
-            TradeoffPicture tradeoff = new TradeoffPicture(chartData, rivals, across, metrics.get(0));
+            TradeoffPicture tradeoff = new TradeoffPicture(tuned.run().manifest(), rivals, across, metrics.get(0));
             if (!tradeoff.rivals.isEmpty()) {
                 String file = choices.isEmpty() ? "report-tradeoff.svg" : "";
                 choices.put(across.words(), tradeoff.picture(file));
@@ -105,7 +106,7 @@ public final class TradeoffPicture {
                 rival.value(y),
                 rival.hasPassed(),
                 words,
-                chartData.link(rival.tests().first()));
+                new CellReference(rival.address(), rivals.indexOf(rival)));
     }
 
     private Picture picture(String file) {
@@ -157,16 +158,28 @@ public final class TradeoffPicture {
         return measurements;
     }
 
+    /** The limits and published results for the two metrics, each once. */
+    private List<Bound> bounds() {
+        Stream<Optional<Bound>> limits = rivals.stream()
+                .flatMap(rival -> rival.tests().first().expectations().stream())
+                .map(Bound::of);
+        Stream<Optional<Bound>> published = manifest.plan().stream()
+                .flatMap(planned -> manifest.comparableRecords(planned).stream())
+                .map(Bound::of);
+        return Stream.concat(limits, published)
+                .flatMap(Optional::stream)
+                .filter(bound -> bound.metric() == x || bound.metric() == y)
+                .distinct()
+                .toList();
+    }
+
     /** Adds published results with both metrics as stars. Other results, and limits, are lines. */
     private void addBounds() {
-        List<CellRecord> cells =
-                rivals.stream().flatMap(rival -> rival.tests().cells().stream()).toList();
-        List<Bound> bounds = chartData.bounds(cells, List.of(x, y));
+        List<Bound> bounds = bounds();
         for (Bound bound : bounds) {
             boolean isAcross = bound.metric() == x;
             Optional<Bound> other = bounds.stream()
                     .filter(it -> bound.isPublished() && it.by().equals(bound.by()) && it.metric() != bound.metric())
-                    .filter(it -> !Collections.disjoint(it.cells(), bound.cells()))
                     .findFirst();
             if (isFar(bound) || other.filter(this::isFar).isPresent()) {
                 continue;

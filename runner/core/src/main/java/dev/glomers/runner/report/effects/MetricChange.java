@@ -76,7 +76,7 @@ public record MetricChange(
 
     /** For a table: {@code 3.1 ×} if the change is clear, {@code 3.1 ×?} if it is open, and otherwise nothing. */
     public String brief() {
-        String size = hasRatio() ? ratioText() : isRise() ? "more" : "less";
+        String size = hasRatio() ? ratioText() : isRise() ? "↑" : "↓";
         return isClear() ? size : isOpen() ? size + "?" : "";
     }
 

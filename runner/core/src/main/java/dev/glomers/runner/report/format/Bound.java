@@ -5,14 +5,12 @@ import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.RunManifest.PublishedRecord;
 import java.math.BigDecimal;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A limit, or a published result with its author. {@code ChartData.bounds} adds the cells that it applies to. */
-public record Bound(Metric metric, double value, String text, String by, List<CellRecord> cells) {
+/** A limit, or a published result with its author.  */
+public record Bound(Metric metric, double value, String text, String by) {
     /** Bounds beyond this multiple of the greatest measurement would squeeze a chart, so it leaves them out. */
     private static final double FAR_OUT = 2;
 
@@ -35,13 +33,12 @@ public record Bound(Metric metric, double value, String text, String by, List<Ce
         double value = new BigDecimal(limit.group(1))
                 .multiply(BigDecimal.valueOf(scale))
                 .doubleValue();
-        return Metric.of(expectation.metric()).map(it -> new Bound(it, value, text, "", new ArrayList<>()));
+        return Metric.of(expectation.metric()).map(it -> new Bound(it, value, text, ""));
     }
 
     public static Optional<Bound> of(PublishedRecord result) {
         String text = UnitFormat.threeDigits(result.value()) + " by " + result.by();
-        return Metric.of(result.metric())
-                .map(it -> new Bound(it, result.value(), text, result.by(), new ArrayList<>()));
+        return Metric.of(result.metric()).map(it -> new Bound(it, result.value(), text, result.by()));
     }
 
     public boolean isPublished() {

@@ -1,9 +1,12 @@
 package dev.glomers.runner.report.format;
 
+import static java.util.stream.Collectors.joining;
+
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Writes Markdown for GitHub and GitLab, and escapes texts from outside, such as the output of nodes. */
 public final class Markdown {
@@ -47,6 +50,11 @@ public final class Markdown {
             return address.substring(0, address.length() - 1) + "\u2060" + address.substring(address.length() - 1);
         });
         return SPECIAL.matcher(unlinked).replaceAll("\\\\$0");
+    }
+
+    /** Escapes a text of our own, of which only overlong words are cut. */
+    public static String prose(String text) {
+        return Stream.of(text.split(" ", -1)).map(Markdown::escape).collect(joining(" "));
     }
 
     private static String line(String words) {

@@ -8,14 +8,8 @@ import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunClock;
 import dev.glomers.runner.report.analysis.CaseSummary;
 import dev.glomers.runner.report.analysis.Variation;
-import dev.glomers.runner.report.answer.Alternative;
-import dev.glomers.runner.report.answer.AnswerTable;
-import dev.glomers.runner.report.effects.MetricChange;
-import dev.glomers.runner.report.effects.Sample;
-import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.report.format.ProvenanceLines;
 import dev.glomers.runner.report.format.SafeText;
-import dev.glomers.runner.report.format.StatusMark;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -117,36 +111,6 @@ public record History(List<Entry> runs) {
                 .flatMap(run -> run.configurations().keySet().stream())
                 .distinct()
                 .toList();
-    }
-
-    /** A row for each of these runs, with its means, and the ratio of each step. */
-    public AnswerTable table(
-            List<Integer> shown, List<Metric> metrics, List<String> configurations, List<RunStep> steps) {
-        Map<List<?>, MetricChange> changes = RunStep.byPlace(steps);
-        List<AnswerTable.Row> rows = new ArrayList<>();
-        for (int index : shown) {
-            Entry run = runs.get(index);
-            List<AnswerTable.Entry> entries = new ArrayList<>();
-            for (Metric metric : metrics) {
-                for (String id : configurations) {
-                    Sample sample = Alternative.sample(run.repeats(id), metric);
-                    MetricChange change = changes.get(List.of(index, id, metric));
-                    entries.add(new AnswerTable.Entry(
-                            Numbers.figure(metric, sample.size() == 0 ? null : sample.mean(), List.of(0.0)),
-                            StatusMark.GOOD,
-                            change == null ? "" : change.brief(),
-                            false,
-                            sample.size() == 0 ? 0 : sample.mean()));
-                }
-            }
-            rows.add(new AnswerTable.Row(
-                    run.version(), StatusMark.ofAll(run.run().cells()), entries));
-        }
-        return new AnswerTable(
-                metrics.stream().map(Numbers::nameWithUnit).toList(),
-                configurations.stream().map(SafeText::visible).toList(),
-                rows,
-                "Means of the repeats. A ratio marks a step; those with ? may be chance.");
     }
 
     /** The indexes of at most so many runs: the first and the last, both sides of the newest steps, and others at even distances. */

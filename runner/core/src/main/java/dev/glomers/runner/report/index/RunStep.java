@@ -64,6 +64,10 @@ public record RunStep(
                     .map(alike -> alike.get(0))
                     .limit(SHOWN)
                     .toList();
+            // One more step takes no more room than its count.
+            if (own.size() == shown.size() + 1) {
+                shown = own.stream().sorted(BY_IMPORTANCE).toList();
+            }
             List<Remark> remarks =
                     new ArrayList<>(shown.stream().map(RunStep::remark).toList());
             if (own.size() > shown.size()) {
@@ -82,7 +86,7 @@ public record RunStep(
     }
 
     /** The changes of metrics, by their run, configuration and metric. */
-    static Map<List<?>, MetricChange> byPlace(List<RunStep> steps) {
+    public static Map<List<?>, MetricChange> byPlace(List<RunStep> steps) {
         Map<List<?>, MetricChange> changes = new LinkedHashMap<>();
         steps.forEach(step -> step.change()
                 .ifPresent(change -> changes.put(List.of(step.run(), step.configuration(), change.metric()), change)));

@@ -46,7 +46,8 @@ function viewOf(subject, chosen, dotsOf) {
   const canBeLogarithmic = measured.length > 0 && least > 0;
   const isLogarithmic = canBeLogarithmic && (chosen.has("scale") ? chosen.get("scale") === "log" : most / least > WIDEST_LINEAR);
   const title = [metric.title + (isLogarithmic ? " (log)" : ""), ...pins.map(pin => pin.axis.labels[pin.index])].join(", ");
-  const values = [...measured, ...points.flatMap(point => point.limits)];
+  const barEnds = points.map(point => point.mean + point.margin).filter(end => end > most && end <= 1.5 * most && metric.unit !== "fraction");
+  const values = [...measured, ...barEnds, ...points.flatMap(point => point.limits)];
   return {subject, metric, by, lines, panels, pins, points, values, limits, title, canBeLogarithmic, isLogarithmic};
 }
 
@@ -75,7 +76,7 @@ function ratioText(point, reference) {
   const ratio = point.mean / reference.mean;
   const size = point.mean > 0 && reference.mean > 0
     ? `${Number(ratio.toPrecision(ratio >= 1 && ratio < 2 ? 3 : 2))} ×`
-    : point.mean > reference.mean ? "more" : "less";
+    : point.mean > reference.mean ? "↑" : "↓";
   return size + (point.change === "?" ? "?" : "");
 }
 
@@ -123,12 +124,12 @@ function startDots(svg, status) {
 function explanationOf(view, dotName) {
   if (view.values.length === 0) return "No test has measured this metric with these values.";
   return `A dot is one ${dotName}, and opens it.`
-    + (view.points.some(point => point.margin !== null) ? " Bars are 95 % confidence intervals of the means." : "")
+    + (view.points.some(point => point.margin !== null) ? " Bars are 95 % confidence intervals of the means, dotted if cut off. A clear difference needs 99 % or more." : "")
     + (view.limits.length > 0 ? ` Limit: ${view.limits.map(limit => shown(limit)).join(", ")}.` : "");
 }
 
 /** Replaces the content of the element, which has the data. Its attribute data-of tells the explorers of a page apart. */
-function startExplorer(root, dotName, dotsOf) {
+function startExplorer(root, dotName, dotsOf, helpOf = () => "") {
   const subjects = JSON.parse(root.querySelector("script").textContent);
   if (subjects.length === 0) return;
   const controls = element("div", {class: "controls"}), canvas = element("div", {class: "canvas"});
@@ -148,7 +149,7 @@ function startExplorer(root, dotName, dotsOf) {
     view = viewOf(subjects.find(subject => subject.name === chosen.get("case")) ?? subjects[0], chosen, dotsOf);
     controls.replaceChildren(...menusOf(subjects, view, choose), save);
     table.replaceChildren(...numbersOf(view));
-    status.textContent = explanationOf(view, dotName);
+    status.textContent = `${explanationOf(view, dotName)} ${helpOf(view.metric.name)}`;
     numbers.open ||= chosen.size > 0;
     drawChart();
   };

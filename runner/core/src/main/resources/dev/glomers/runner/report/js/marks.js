@@ -5,6 +5,7 @@ function dotsOfTests(subject, point, {name}) {
   return subject.tests[point].filter(cell => figureOf(cell, metric) !== null).map(cell => ({
     value: figureOf(cell, metric),
     href: pageOf(cell),
+    missesLimit: expectationsOf(cell).some(limit => limit.metric === name && !limit.met),
     hasFailed: statusOf(cell) !== "valid",
     words: `${labelOf(cell)}: ${`${shownMetric(cell, metric)} ${run.metrics[metric].suffix}`.trim()}, ${statusOf(cell)}`,
   }));
@@ -15,5 +16,5 @@ function startMarks() {
     const link = mark.closest("a");
     if (link) location.href = link.getAttribute("href");
   };
-  document.querySelectorAll(".explorer").forEach(root => startExplorer(root, "test", dotsOfTests));
+  document.querySelectorAll(".explorer").forEach(root => startExplorer(root, "test", dotsOfTests, name => run.metrics[metricNamed(name)].help));
 }

@@ -44,7 +44,7 @@ function valueScale(values, isLogarithmic) {
 function drawTicks(panel, texts, y, width) {
   let free = 0;
   for (const [x, text] of texts) {
-    const half = text.length * PLOT.letter / 2, centre = Math.max(half, Math.min(x, width - half));
+    const half = text.length * (PLOT.letter + 0.7) / 2, centre = Math.max(half, Math.min(x, width - half));
     if (centre - half < free) continue;
     panel.append(caption("quiet", centre, y, text, "middle"));
     free = centre + half + 6;
@@ -82,7 +82,7 @@ function frameOfRows(panel, {by, lines}, scale, width) {
 }
 
 /** Draws one configuration: its limits, its mean with the interval, the line from the previous one, and its dots. */
-function drawPoint(panel, point, previous, place) {
+function drawPoint(panel, point, previous, place, {ticks}) {
   const at = (value, shift) => place(point.step, point.line, value, shift);
   const before = value => place(previous.step, point.line, value);
   const group = shape("g", paintOf(point.line));
@@ -91,14 +91,15 @@ function drawPoint(panel, point, previous, place) {
   }
   if (point.mean !== null) {
     if (previous && previous.mean !== null) group.append(segment("mean", before(previous.mean), at(point.mean)));
-    if (point.margin !== null) group.append(segment("interval", at(point.mean - point.margin), at(point.mean + point.margin)));
+    const low = point.mean - point.margin, high = point.mean + point.margin;
+    if (point.margin !== null) group.append(segment(low < ticks[0] || high > ticks.at(-1) ? "interval cut" : "interval", at(low), at(high)));
     group.append(segment("mean", at(point.mean, -6), at(point.mean, 6)));
   }
   point.dots.forEach((dot, index) => {
     const position = at(dot.value, 6 * ((index + 0.5) / point.dots.length - 0.5));
     const look = dot.hasFailed
       ? {d: `M${position.join(" ")}${CROSS}`, stroke: FAILURE_COLOUR, "stroke-width": 2}
-      : {d: markerOf(point.line, position), "fill-opacity": 0.45};
+      : {d: markerOf(point.line, position), "fill-opacity": 0.45, ...dot.missesLimit && {stroke: FAILURE_COLOUR, "stroke-width": 2}};
     group.append(shape("a", {...dot.href && {href: dot.href}, tabindex: -1}, shape("title", {}, dot.words), shape("path", look)));
   });
   panel.append(group);
@@ -137,7 +138,7 @@ function plot(view, width) {
     const points = view.points.filter(point => point.panel === index);
     points.forEach((point, place) => {
       const previous = isOrdered && points[place - 1]?.line === point.line ? points[place - 1] : null;
-      drawPoint(panel, point, previous, frame.place);
+      drawPoint(panel, point, previous, frame.place, scale);
     });
     const y = top + Math.floor(index / columns) * frame.height;
     panel.setAttribute("transform", `translate(${index % columns * width / columns} ${y})`);

@@ -1,5 +1,4 @@
 startTheme();
-startGrid();
 startNodes();
 startTable();
 startMarks();

@@ -34,7 +34,7 @@ const table = {
 
 function chooseFirstColumns() {
   const first = new Set(["test", "status", "grade", "msgs-per-op", "ok-fraction", "stable-latency.p50", "stable-latency.p95",
-    "stable-latency.max", "op-latency.p50", "op-latency.max", "lost-count", "took"]);
+    "stable-latency.max", "op-latency.p50", "op-latency.max", "lost-count", "took", ...document.getElementById("overview")?.dataset.metrics?.split(" ") ?? []]);
   const telling = column => new Set(everyCell.map(column.text)).size > 1;
   for (const column of table.columns) {
     const has = everyCell.some(cell => column.text(cell) !== NOTHING && column.text(cell) !== "");

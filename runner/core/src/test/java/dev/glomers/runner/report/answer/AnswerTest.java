@@ -126,7 +126,7 @@ final class AnswerTest {
         choose("latency", Metric.STABLE_MAX);
 
         assertEquals(4, rows().size());
-        assertSays("rose for line (0 → 1,600 ms, 8 ms per ms)");
+        assertSays("rose for line (0 → 1,600 ms, 8 ms per ms on average)");
         assertSays("holds up to 200 ms of latency for star; holds up to 50 ms of latency (not with 100) for line.");
     }
 
@@ -137,6 +137,15 @@ final class AnswerTest {
 
         assertSays("(100 → 100 ms, but 900 ms with 2 nodes)");
         assertSays("holds with 1 or 3 nodes (not with 2).");
+    }
+
+    @Test
+    void theRangeEndsWhereTestsFailAndTheirFiguresAreStillShown() {
+        List.of(10, 20, 90).forEach(latency -> addSteady("star", "latency=" + latency, latency));
+        lastRepeats().get(0).ended(CellStatus.INVALID, 1, "No cas succeeded.");
+
+        assertSays("From 10 to 20 ms of latency, the messages per operation rose 2 × (10 → 20), and reached 90 in");
+        assertEquals("✗ 90 ms of latency: ✗ 90 1/3 not valid", rows().get(2));
     }
 
     @Test
@@ -152,6 +161,17 @@ final class AnswerTest {
     }
 
     @Test
+    void manySettingsGetTheRangeOfEachFaultThatHurts() {
+        for (int nodes = 2; nodes <= 6; nodes++) {
+            addSteady("star", "nemesis=none node-count=" + nodes, 1);
+            addSteady("star", "nemesis=pause node-count=" + nodes, nodes == 6 ? 2 : 1);
+            addSteady("star", "nemesis=kill node-count=" + nodes, nodes);
+        }
+        choose("nemesis", Metric.MSGS_PER_OP);
+        assertSays("rose under kills (2 × to 6 ×); under pauses (2 × in 1 of 5 settings).");
+    }
+
+    @Test
     void aMetricThatIsZeroOrMissingIsSaidToBe() {
         List.of("none", "kill").forEach(fault -> addSteady("star", "nemesis=" + fault, 2));
         choose("nemesis", Metric.LOST_COUNT);
@@ -161,7 +181,7 @@ final class AnswerTest {
         assertSentences("The number of lost values stayed at 0 in all 6 tests.");
 
         lastRepeats().get(0).with(Metric.LOST_COUNT, 1).ended(CellStatus.INVALID, 1, "Lost 1 element.");
-        assertEquals(List.of("no faults: 0", "✗ kill: ✗ 0.3 more?"), rows());
+        assertEquals(List.of("no faults: 0", "✗ kill: ✗ 0.3 ↑?"), rows());
     }
 
     @Test
@@ -236,7 +256,7 @@ final class AnswerTest {
         addSteady("tree", "node-count=5", 4);
         addSteady("star", "node-count=5", 2);
 
-        assertEquals(List.of("✗ lossy: ✗ 1/3", "tree: 4", "star: 2* 0.5 ×"), rows());
+        assertEquals(List.of("✗ lossy: ✗ 1 1/3 not valid", "tree: 4", "star: 2* 0.5 ×"), rows());
         assertSentences(
                 "Of those that pass, star has the fewest messages per operation (2 against 4 for tree).",
                 "lossy fails in 1 of 3 tests.");

@@ -2,7 +2,6 @@ package dev.glomers.runner.report.chart;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.glomers.checkers.drawing.CellReference;
 import dev.glomers.checkers.drawing.MarkStyle;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
@@ -50,9 +49,7 @@ final class DotChartTest {
         Run run = new Run(Path.of("trial"), SampleRuns.manifest("trial", "?", List.of()), cells);
         CaseSummary summary = CaseSummary.of(Variation.of(run, new ReportChoice(List.of(), "node-count")))
                 .get(0);
-        return DotChart.of(summary, cell -> new CellReference(cell.id(), 0))
-                .html()
-                .replaceFirst("<p class=.keys.*", "");
+        return DotChart.of(summary).html().replaceFirst("<p class=.keys.*", "");
     }
 
     private static List<String> all(String regex, String text) {
@@ -71,7 +68,7 @@ final class DotChartTest {
                         .with(Metric.MSGS_PER_OP, nodes * nodes)
                         .record())
                 .toList();
-        assertEquals(List.of("0", "100", "200", "300", "400"), all(">(0|[1-4]00)<", plot(cells)));
+        assertEquals(List.of("100", "200", "300", "400"), all(">([1-4]00)<", plot(cells)));
     }
 
     @ParameterizedTest
@@ -79,56 +76,34 @@ final class DotChartTest {
             strings = {
                 "",
                 "rate=5,10",
-                "nemesis=none,kill",
                 "strategy=a,b topology=line,grid nemesis=none,kill",
                 "node-count=3,5 nemesis=none,kill,pause,loss"
             })
-    void everyTestIsOneDotWithALink(String axes) {
+    void everyTestIsOneDot(String axes) {
         List<CellRecord> cells = matrix(axes);
-        assertEquals(cells.stream().map(CellRecord::id).sorted().toList(), all("<a href=\"(.*?)\"", plot(cells)));
+        assertEquals(cells.size(), all("(<use)", plot(cells)).size());
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"flush-interval=1.1s,100ms,200ms", "env.BATCH_MS=10,20,110"})
-    void aSweepIsDrawnToScale(String axis) {
-        List<Double> xs = all("\"mean\".* x2=\"(.*?)%", plot(matrix(axis))).stream()
+    @Test
+    void aSweepOfTimesIsDrawnToScale() {
+        List<Double> xs = all("<use[^>]* x=\"(.*?)%", plot(matrix("flush-interval=1.1s,100ms,200ms"))).stream()
                 .map(Double::valueOf)
+                .distinct()
+                .sorted()
                 .toList();
-        double start = all("\"mean\".* x1=\"(.*?)%", plot(matrix(axis))).stream()
-                .mapToDouble(Double::parseDouble)
-                .min()
-                .orElseThrow();
-
-        assertEquals(0.1, (xs.get(0) - start) / (xs.get(1) - start), 0.01);
-    }
-
-    @Test
-    void noLineJoinsSettingsThatDifferInTwoOptions() {
-        List<CellRecord> cells = new ArrayList<>(matrix("node-count=3 latency=10"));
-        cells.addAll(matrix("node-count=5 latency=50"));
-        assertEquals(List.of(), all("(\"mean\")", plot(cells)));
-    }
-
-    @Test
-    void noMeanMixesTestsWithAndWithoutFaults() {
-        String plot = plot(matrix("node-count=3,5 nemesis=none,kill"));
-        List<String> heights =
-                all("<use .* y=\"(.*?)\"", plot).stream().distinct().toList();
-        assertEquals(2, heights.size());
-        assertEquals(heights, all("\"mean\" .* y1=\"(.*?)\"", plot));
+        assertEquals(0.1, (xs.get(1) - xs.get(0)) / (xs.get(2) - xs.get(0)), 0.01);
     }
 
     @Test
     void aFourthAxisIsPinnedAndNamed() {
         String plot = plot(matrix("strategy=a,b node-count=3,5 latency=0,10 nemesis=kill,none"));
-        assertEquals(16, all("<a href=\"(.*?)\"", plot).size());
-        assertEquals(
-                List.of("0 ms of latency, no faults", "10 ms of latency, no faults"), all("<h3>.*?, (.*?)<", plot));
+        assertEquals(16, all("(<use)", plot).size());
+        assertEquals(List.of("0 ms of latency, no faults", "10 ms of latency, no faults"), all("<h3>(.*?)<", plot));
     }
 
     @ParameterizedTest
-    @CsvSource({"rate, 5, 10, 0", "strategy, a, b, 1"})
-    void aFailedTestIsACrossAndItsConfigurationHasNoMean(String axis, String first, String second, int means) {
+    @CsvSource({"rate, 5, 10", "strategy, a, b"})
+    void aFailedTestIsACross(String axis, String first, String second) {
         List<CellRecord> cells = new ArrayList<>(matrix(axis + "=" + first + "," + second));
         cells.add(SampleCells.at(Map.of(axis, first, "repeat", "3"))
                 .with(Metric.MSGS_PER_OP, 0.5)
@@ -137,6 +112,5 @@ final class DotChartTest {
 
         assertEquals(
                 1, all("(#" + MarkStyle.Shape.RED_CROSS.id() + ")", plot(cells)).size());
-        assertEquals(means, all("(\"mean\")", plot(cells)).size());
     }
 }

@@ -138,8 +138,8 @@ final class VariantEffectsTest {
         assertEquals(
                 List.of(
                         "experiment,run-id,variant,metric,condition,from,to,where,settings,before,after,ratio,ratio:low,"
-                                + "ratio:high,p-value,evidence,difference:low,difference:high",
-                        "trial,20261123T103000Z,,stable-latency.p50,nemesis,none,partition,,4,0,250,,,,0,clear,250,250"),
+                                + "ratio:high,p-value,evidence,difference:low,difference:high,kind-of-mean",
+                        "trial,20261123T103000Z,,stable-latency.p50,nemesis,none,partition,,4,0,250,,,,0,clear,250,250,arithmetic"),
                 EffectTable.csv(run).lines().limit(2).toList());
     }
 

@@ -73,7 +73,7 @@ final class PackedRunIT {
 
         Path withCells = Reports.write(Archive.read(run));
 
-        assertTrue(PageLinks.of(withCells).contains(run.resolve("cells/b/cell.html")));
+        assertTrue(Files.readString(withCells).contains("\"page\":[1,1]"));
         for (Path report : published) {
             assertEquals("of an earlier template", Files.readString(report));
         }
@@ -93,7 +93,7 @@ final class PackedRunIT {
 
         try (ArchiveServer server = new ArchiveServer(Archive.open(results), 0)) {
             assertEquals(written, ask(server, page).body());
-            assertTrue(ask(server, run.resolve("report.html")).body().contains("cells/a/cell.html"));
+            assertTrue(ask(server, run.resolve("report.html")).body().contains("\"page\":[1,1]"));
             for (Path link : links) {
                 assertEquals(200, ask(server, link).status(), link::toString);
             }
