@@ -24,10 +24,11 @@ final class OpenRequests {
 
     private static final int MAX_REQUESTS = 10_000;
 
-    private record Request(String client, long msgId) {}
-
-    /** The deadline for the response to each request. */
-    private final Map<Request, Long> ends = new LinkedHashMap<>();
+    /**
+     * The deadline for the response to each request, by client and message id. A record as the key would slow the start
+     * down, since Java generates its {@code equals} and {@code hashCode} at their first call.
+     */
+    private final Map<Map.Entry<String, Long>, Long> ends = new LinkedHashMap<>();
 
     private long lastBeatNanos;
     private long backlogEndsNanos = Long.MIN_VALUE;
@@ -55,7 +56,7 @@ final class OpenRequests {
                 ends.remove(ends.keySet().iterator().next());
             }
             ends.put(
-                    new Request(message.src(), msgId.getAsLong()),
+                    Map.entry(message.src(), msgId.getAsLong()),
                     hasWaited ? Long.MIN_VALUE : nowNanos + CLIENT_TIMEOUT_NANOS);
         }
     }
@@ -67,7 +68,7 @@ final class OpenRequests {
     /** Whether a message may be sent: either it is not a response to a client, or the client is still waiting. */
     boolean maySend(Message message, long nowNanos) {
         OptionalLong request = message.inReplyTo();
-        Long end = request.isEmpty() ? null : ends.remove(new Request(message.dest(), request.getAsLong()));
+        Long end = request.isEmpty() ? null : ends.remove(Map.entry(message.dest(), request.getAsLong()));
         return end == null || nowNanos < end;
     }
 }
