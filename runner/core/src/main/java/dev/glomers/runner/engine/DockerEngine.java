@@ -231,13 +231,18 @@ public final class DockerEngine implements Engine {
         if (tooNew.isPresent()) {
             return new HarnessOutcome.Failed(tooNew.get());
         }
-        return maelstrom.run(test.plan().seed(), tracer -> {
+        return maelstrom.run(test.plan().seed(), (tracer, freeCore) -> {
             String script = "mkdir -p \"$0\" && cd \"$0\" && exec \"$@\" >" + CONSOLE + " 2>&1";
             // shell: runs a fixed script; the command stays a list of arguments
             List<String> harness = new ArrayList<>(List.of("/bin/sh", "-c", script, directory()));
             harness.addAll(tracer);
             harness.addAll(isTraced() ? ImageConditions.command() : List.of(ImagePaths.MAELSTROM));
-            return run(attempt, container(test, attempt, harness));
+            // Copying the store and removing the container mostly wait for the daemon and its disk.
+            Attempt freeing = attempt.whenEnded(() -> {
+                freeCore.run();
+                attempt.ended().run();
+            });
+            return run(freeing, container(test, attempt, harness));
         });
     }
 

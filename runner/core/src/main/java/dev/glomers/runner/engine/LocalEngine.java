@@ -145,7 +145,7 @@ public final class LocalEngine implements Engine {
 
     @Override
     public HarnessOutcome run(PreparedTest test, Attempt attempt) throws InterruptedException {
-        return maelstrom.run(test.plan().seed(), tracer -> {
+        return maelstrom.run(test.plan().seed(), (tracer, freeCore) -> {
             try {
                 int exitCode =
                         isTraced() && isInImage() ? runInImage(test, attempt, tracer) : run(test, attempt, tracer);

@@ -118,7 +118,7 @@ public final class Maelstrom {
     }
 
     HarnessOutcome run(long seed, Tracer.Test test) throws InterruptedException {
-        return tracer.isEmpty() ? test.run(List.of()) : tracer.get().run(seed, test);
+        return tracer.isEmpty() ? test.run(List.of(), () -> {}) : tracer.get().run(seed, test);
     }
 
     /** Asks for them if this is the first call. */

@@ -4,6 +4,7 @@ import dev.glomers.bench.jepsen.TracerReport;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
 /**
@@ -28,25 +29,36 @@ public final class Tracer {
     }
 
     interface Test {
-        /** @param tracer the words before the harness's own command; none on the wall clock */
-        HarnessOutcome run(List<String> tracer) throws InterruptedException;
+        /**
+         * @param tracer the words before the harness's own command; none on the wall clock
+         * @param freeCore lets the next test have the core before this method returns. It may be called several times, or never
+         */
+        HarnessOutcome run(List<String> tracer, Runnable freeCore) throws InterruptedException;
     }
 
     /** Runs a test on a core of its own, once one is free. */
     HarnessOutcome run(long seed, Test test) throws InterruptedException {
         int core = freeCores.take();
+        AtomicBoolean hasCore = new AtomicBoolean(true);
+        Runnable freeCore = () -> {
+            if (hasCore.getAndSet(false)) {
+                freeCores.add(core);
+            }
+        };
         try {
-            return test.run(List.of(
-                    program,
-                    DESCHEDULES,
-                    "-s",
-                    Long.toString(seed),
-                    "-p",
-                    Integer.toString(core),
-                    "-r",
-                    TracerReport.FILE));
+            return test.run(
+                    List.of(
+                            program,
+                            DESCHEDULES,
+                            "-s",
+                            Long.toString(seed),
+                            "-p",
+                            Integer.toString(core),
+                            "-r",
+                            TracerReport.FILE),
+                    freeCore);
         } finally {
-            freeCores.add(core);
+            freeCore.run();
         }
     }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 final class TracerTest {
@@ -20,16 +21,30 @@ final class TracerTest {
         Tracer tracer = new Tracer("/virtual-time", 2);
         HarnessOutcome ended = new HarnessOutcome.Failed("none");
 
-        tracer.run(7, outer -> {
+        tracer.run(7, (outer, freeOuter) -> {
             assertEquals(List.of("/virtual-time", "-y", "-s", "7", "-p", "0", "-r", "store/virtual-time.json"), outer);
-            return tracer.run(8, inner -> {
+            return tracer.run(8, (inner, freeInner) -> {
                 assertEquals(
                         List.of("/virtual-time", "-y", "-s", "8", "-p", "1", "-r", "store/virtual-time.json"), inner);
                 return ended;
             });
         });
 
-        assertSame(ended, tracer.run(9, next -> ended));
+        assertSame(ended, tracer.run(9, (next, freeNext) -> ended));
+    }
+
+    @Test
+    @Timeout(60)
+    void theNextTestGetsTheCoreWhileAStoreIsCopied() throws Exception {
+        Tracer tracer = new Tracer("/virtual-time", 1);
+        HarnessOutcome ended = new HarnessOutcome.Failed("none");
+
+        HarnessOutcome outcome = tracer.run(7, (first, freeFirst) -> {
+            freeFirst.run();
+            return tracer.run(8, (next, freeNext) -> ended);
+        });
+
+        assertSame(ended, outcome);
     }
 
     @Test
