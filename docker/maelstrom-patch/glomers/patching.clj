@@ -16,20 +16,34 @@
   "The calls of defer!, as pairs of a namespace and names."
   (atom []))
 
+(def omitted
+  "The namespaces that were passed to omit!."
+  (atom #{}))
+
 (defn wrap!
   "Replaces the function or value that has this name in a namespace. Does nothing in a version of Jepsen without it."
   [space function wrapper]
-  (swap! wrapped conj [space function])
-  (when (try (require space) true (catch FileNotFoundException _ false))
-    (some-> (ns-resolve space function) (alter-var-root wrapper))))
+  (when-not (@omitted space)
+    (swap! wrapped conj [space function])
+    (when (try (require space) true (catch FileNotFoundException _ false))
+      (some-> (ns-resolve space function) (alter-var-root wrapper)))))
+
+(defn- pretend-loaded! [space]
+  (create-ns space)
+  (dosync (commute @#'clojure.core/*loaded-libs* conj space)))
+
+(defn omit!
+  "Keeps a namespace from being loaded. Compiled code can still require it, but a call of one of its functions throws an exception."
+  [space]
+  (swap! omitted conj space)
+  (pretend-loaded! space))
 
 (defn defer!
   "Postpones loading a namespace until the first call of one of these functions, which must be all that other code uses of it."
   [space functions]
   (swap! deferred conj [space functions])
   (let [loaded (delay (require space :reload))]
-    (create-ns space)
-    (dosync (commute @#'clojure.core/*loaded-libs* conj space))
+    (pretend-loaded! space)
     (run! (fn [function]
             (intern space function (fn [& arguments] @loaded (apply (ns-resolve space function) arguments))))
           functions)))

@@ -2,37 +2,16 @@
   "Skips work on which no verdict depends.
 
   MAELSTROM_PLOTS  \"all\" to draw all plots, or \"none\" to draw only anomalies"
-  (:require [glomers.patching :refer [defer! known-release? wrap!]])
-  (:import (clojure.lang Namespace)
+  (:require [glomers.loading]
+            [glomers.patching :refer [known-release? wrap!]]
+            [glomers.printing])
+  (:import (clojure.lang PersistentHashMap)
            (java.nio ByteBuffer)
-           (java.nio.channels FileChannel)
-           (java.util.concurrent.atomic AtomicReference)))
+           (java.nio.channels FileChannel)))
 
 (def ^:private skipped
   "A wrapper that does nothing in place of the function."
   (constantly (constantly nil)))
-
-; Each of some 250 namespaces begins by referring to the 700 names of clojure.core, one by one, which takes a quarter of Maelstrom's
-; start. This gives a namespace all of them at once. Where it already has one of the names, Clojure decides as usual.
-(when known-release?
-  (let [field (doto (.getDeclaredField Namespace "mappings") (.setAccessible true))
-        core  (ns-publics 'clojure.core)]
-    (wrap! 'clojure.core 'refer
-           (fn [refer]
-             (fn [space & [kind excluded & more :as filters]]
-               (if (and (= 'clojure.core space) (contains? #{nil :exclude} kind) (nil? more))
-                 (let [names                     (reduce dissoc core excluded)
-                       ^AtomicReference mappings (.get field *ns*)
-                       own                       (.get mappings)]
-                   (if (.compareAndSet mappings own (into names own))
-                     (run! #(some->> (names %) (.refer ^Namespace *ns* %)) (keys own))
-                     (apply refer space filters)))
-                 (apply refer space filters)))))))
-
-; A third of Maelstrom's start loads libraries for matrices and for a web server. Another version may use more of them.
-(when known-release?
-  (defer! 'incanter.core '[gamma pow regularized-beta])
-  (defer! 'jepsen.web '[serve!]))
 
 ; Jepsen begins test.jepsen with the word JEPSEN. Its library searches all of its conversions for a way to write a string to a channel,
 ; which takes as long as the rest of a short test.
@@ -74,3 +53,33 @@
                (if (true? (:valid? result))
                  (dissoc result :analyzer)
                  (apply race arguments)))))))
+
+(when (and known-release? (Boolean/getBoolean "glomers.traced"))
+  ; Jepsen starts a thread for each link that a partition cuts, up to 300 for 25 nodes, and each only changes an atom. The tracer
+  ; would go through their entries in its table for the rest of the test.
+  (wrap! 'jepsen.net 'drop-all!
+         (fn [_]
+           (fn [test grudge]
+             (doseq [[receiver senders] grudge, sender senders]
+               ((resolve 'jepsen.net.proto/drop!) (:net test) test sender receiver)))))
+  ; Nobody watches the console of such a test. Its ops go only to jepsen.log, which is the last appender.
+  (wrap! 'jepsen.store 'start-logging!
+         (fn [start]
+           (fn [test]
+             (start test)
+             (let [logger #((resolve 'clojure.tools.logging.impl/get-logger) @(resolve 'clojure.tools.logging/*logger-factory*) %)]
+               (doto (logger "jepsen.util")
+                 (.setAdditive false)
+                 (.addAppender (last (iterator-seq (.iteratorForAppenders (logger "ROOT"))))))))))
+  ; Most of a test's description in the log would be the generator's internals. The class TestFacts reads only its type.
+  (wrap! 'jepsen.util 'test->str
+         (fn [describe]
+           (fn [test]
+             (describe (assoc test :generator ((resolve 'jepsen.util/forgettable) :not-shown))))))
+  ; The console begins with the options, which the description of the test then repeats. Laying them out is slow in a new JVM.
+  (wrap! 'clojure.pprint 'pprint
+         (fn [pprint]
+           (fn [value & writer]
+             (if (and (instance? PersistentHashMap value) (:argv value) (:test-count value) (not (:generator value)) (not writer))
+               (prn value)
+               (apply pprint value writer))))))

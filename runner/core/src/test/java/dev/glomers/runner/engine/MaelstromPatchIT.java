@@ -333,6 +333,35 @@ final class MaelstromPatchIT {
     }
 
     @Test
+    void aFunctionOfAnOmittedNamespaceCanBeReferredToButNotCalled() throws Exception {
+        write("META-INF/maven/maelstrom/maelstrom", "pom.properties", "version=0.2.4\n");
+        write("elle", "txn.clj", "(ns elle.txn) (println :loaded) (defn cycles [] {:valid? true})");
+        String program = """
+                (do (glomers.patching/omit! 'elle.txn) (require '[elle.txn :refer [cycles]]))
+                (try (cycles) (catch IllegalStateException _ :thrown))
+                """;
+
+        assertEquals(":thrown\n", run(program, Map.of()));
+    }
+
+    @Test
+    void valuesArePrintedAsClojurePrintsThem() throws Exception {
+        String program = """
+                (let [value [[] {} {:f :a/b, "k\\n" [1 (int 2) 3N 1.5 nil \\c]} {:a/b #{[1]}} (with-meta [1] {:m 1}) '(x [y])]
+                      texts #(vec (for [settings [{} {#'*print-length* 2} {#'*print-level* 2} {#'*print-meta* true}
+                                                  {#'*print-readably* false} {#'*print-namespace-maps* true}]]
+                                    (with-bindings (merge {#'*print-namespace-maps* false} settings) (pr-str value))))
+                      types [clojure.lang.PersistentVector clojure.lang.PersistentArrayMap]
+                      ours? (every? (methods print-method) types)
+                      ours  (texts)]
+                  (run! #(remove-method print-method %) types)
+                  [ours? (count (set ours)) (= ours (texts))])
+                """;
+
+        assertEquals("[true 6 true]\n", run(program, Map.of()));
+    }
+
+    @Test
     void onlyTheHeaderOfTheStoreIsWrittenWithoutTheLibrary() throws Exception {
         write("jepsen/store", "format.clj", STORE);
         String program = """
