@@ -220,8 +220,8 @@ final class NodeWarnings implements Consumer<Warning>, NodeProblem.Listener {
         long maxNanos =
                 late.values().stream().mapToLong(Lateness::maxNanos).max().orElseThrow();
         String sentence = NodeNames.subject(late.keySet()) + (late.size() == 1 ? " was" : " were") + " late: "
-                + Plural.of(replies, "response") + " came after the client had given up, up to "
-                + Seconds.gap(maxNanos) + " after";
+                + Plural.of(replies, "response") + " came up to " + Seconds.gap(maxNanos)
+                + " after the client had given up";
         return List.of(new Warning(Warning.Kind.LATE_RESPONSES, "", sentence));
     }
 }

@@ -80,6 +80,7 @@ final class TestPlanTest {
                         case LATENCY_DIST -> "uniform";
                         case NEMESIS -> "kill,partition";
                         case NEMESIS_TIMING -> "messages";
+                        case PARTITION_SHAPE -> "bridge";
                         case NEMESIS_TARGETS -> "kill: app";
                         case NEMESIS_AVOID -> "crash:db:right-after:truncates FORMAT";
                         case NEMESIS_LEDGER -> "bxkq2mmza1";

@@ -127,8 +127,7 @@ class SimulationTest {
         Outcome outcome = simulation.run();
         List<String> warnings = outcome.warnings();
         assertTrue(
-                warnings.get(0)
-                        .matches("Node n0 was late: \\d responses came after the client had given up, up to 1 s after"),
+                warnings.get(0).matches("Node n0 was late: \\d responses came up to 1 s after the client had given up"),
                 warnings::toString);
         assertTrue(outcome.toString().contains("Node n0 was late: 3 responses"), outcome::toString);
     }

@@ -397,7 +397,7 @@ final class CellMaker {
 
     /**
      * Checks that the clients make up whole groups. Otherwise Maelstrom crashes after its start, and the bench refuses the
-     * test. Hardly any number of clients fits several node counts, so such a matrix may leave out a few.
+     * test. Hardly any number of clients fits several node counts, so such a matrix may leave out a few. The default is one group.
      */
     private static void fitClients(String workload, Values values, boolean variesNodeCount) {
         String clients = values.text(TestOption.CONCURRENCY);
@@ -414,15 +414,19 @@ final class CellMaker {
             return;
         }
         Yaml.Scalar given = values.options.get(TestOption.CONCURRENCY.label());
-        if (given != null && variesNodeCount && spare <= MAX_SPARE_CLIENTS * count) {
+        if (given == null) {
+            Yaml.Scalar named = Objects.requireNonNull(values.parameters.get(Parameters.WORKLOAD));
+            String oneGroup = WorkloadFactory.clientGroup(workload, 1) + "n";
+            values.options.put(
+                    TestOption.CONCURRENCY.label(), new Yaml.Scalar(named.position(), oneGroup, named.kind()));
+        } else if (variesNodeCount && spare <= MAX_SPARE_CLIENTS * count) {
             Yaml.Scalar fitted = new Yaml.Scalar(given.position(), Long.toString(count - spare), given.kind());
             values.options.put(TestOption.CONCURRENCY.label(), fitted);
         } else {
-            Objects.requireNonNull(given == null ? values.parameters.get(Parameters.WORKLOAD) : given)
-                    .refuse(
-                            "a concurrency of " + clients + " for " + workload,
-                            "twice as many clients as nodes, or a multiple of that, since each key has that many",
-                            "write concurrency: 2n below options");
+            given.refuse(
+                    "a concurrency of " + clients + " for " + workload,
+                    "twice as many clients as nodes, or a multiple of that, since each key has that many",
+                    "write concurrency: 2n below options");
         }
     }
 

@@ -6,12 +6,23 @@ import static dev.glomers.runner.experiment.ExperimentTexts.ids;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class MatrixValuesTest {
     private static final String EXPERIMENT =
             "{question: Q, workload: broadcast, node: {program: broadcast, args: {strategy: epoch}}, %s}";
+
+    @Test
+    void linKvGetsEnoughClientsByDefault() {
+        List<Cell> cells = accepted("{question: Q, workload: lin-kv, node: lin-kv, matrix: {node-count: [3, 5]}}")
+                .cells();
+
+        assertEquals(
+                List.of(6, 10),
+                cells.stream().map(cell -> cell.test(0).plan().concurrency()).toList());
+    }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
