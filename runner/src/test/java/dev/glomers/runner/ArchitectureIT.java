@@ -86,7 +86,7 @@ final class ArchitectureIT {
             "offline",
             "check.{MemoryErrors,StoredHistory,StoredSpacetime}",
             "check.evidence.{BasisText,TestChecks,VerdictBasis}",
-            "explain.{ActiveFaults,Explanation,FailedOps,ProvingOps,ShownText,Signature,Timeouts}",
+            "explain.{ActiveFaults,Cost,Explanation,FailedOps,ProvingOps,ShownText,Signature,Timeouts}",
             "nemesis.{FaultEffect,FaultEffects,FaultHits,TestedFaults}",
             "picture.SpacetimeScript",
             // Finding, keeping and examining a failure.

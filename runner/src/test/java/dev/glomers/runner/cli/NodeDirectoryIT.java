@@ -293,7 +293,7 @@ final class NodeDirectoryIT {
 
         assertEquals(0, said.exitCode(), said.text());
         assertTrue(said.text().contains("1-echo: valid"), said.text());
-        assertTrue(said.text().contains("no node      wire.py"), said.text());
+        assertTrue(said.text().contains("no node      deploy.py and wire.py"), said.text());
         assertEquals(List.of(echo, library), Candidates.at(folder).startable());
     }
 
