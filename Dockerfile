@@ -7,7 +7,8 @@
 # .maelstrom/maelstrom.tar.bz2; its SHA-256 is checked either way.
 #
 # Docker's plain builder must be able to build this. It knows no --mount and no heredocs, and builds every stage above the
-# target. So the bench stands above the stages that only Maelstrom needs.
+# target. So the bench stands above the stages that only Maelstrom needs. With containerd's image store, it takes
+# seconds for each instruction, so there are few of them.
 ARG BASE=debian:trixie-slim
 # A label can't be read from a jar, so the build refuses a VERSION that isn't the jars'.
 ARG VERSION=1.6.0
@@ -20,63 +21,32 @@ RUN install-packages openjdk-21-jre-headless
 # "glomers image build" finds the stages that earlier builds left by this label, and removes them.
 LABEL glomers.stage=java
 
+# COPY --from looks only at the files that it takes. So a change of this stage rebuilds just the layers whose part has changed.
+FROM java AS context
+COPY . /context
+ARG COMMIT=
+RUN /context/docker/split-context /context /split "$COMMIT"
+
 # Ends with our jars in /jars. JARS=given skips all that compiles them.
 FROM java AS jars
-LABEL glomers.stage=jars
-ARG JARS=compiled
-RUN [ "$JARS" = given ] || install-packages maven openjdk-21-jdk-headless
-ARG MAVEN_MIRROR=
-WORKDIR /src
+ARG JARS=compiled MAVEN_MIRROR=
+RUN mkdir /jars && { [ "$JARS" = given ] || install-packages maven openjdk-21-jdk-headless; }
 # First without sources, so that the libraries are in a layer of their own, which lasts until a pom.xml changes.
-COPY docker/compile pom.xml ./
-COPY .mvn .mvn
-COPY checkers/pom.xml checkers/
-COPY node/pom.xml node/
-COPY bench/pom.xml bench/
-COPY runner/programs/pom.xml runner/programs/
-COPY runner/core/pom.xml runner/core/
-COPY runner/init/pom.xml runner/init/
-COPY runner/search/pom.xml runner/search/
-COPY runner/pom.xml runner/
-RUN [ "$JARS" = given ] || ./compile
-COPY checkers/src/main checkers/src/main
-COPY node/src/main node/src/main
-COPY bench/src/main bench/src/main
-COPY runner/programs/src/main runner/programs/src/main
-COPY runner/core/src/main runner/core/src/main
-COPY runner/init/src/main runner/init/src/main
-COPY runner/search/src/main runner/search/src/main
-COPY runner/src/main runner/src/main
-COPY docker/seccomp.json docker/
-RUN [ "$JARS" = given ] || ./compile
-# A pattern may match nothing, if another source is there. BuildKit wants the folder that stands before a pattern.
-COPY docker/compile nod[e]/target/node.jar benc[h]/target/bench.jar runne[r]/target/glomers.jar /jars/
+COPY --from=context /split/poms /src
+RUN [ "$JARS" = given ] || { cd /src && docker/compile; }
+COPY --from=context /split/sources /src
+RUN [ "$JARS" = given ] || { cd /src && docker/compile; }
 
 # Runs tests and nodes in virtual time.
 FROM java AS tracer
-LABEL glomers.stage=tracer
 RUN install-packages gcc libc6-dev make
 COPY tracer /tracer
-RUN make -C /tracer \
+RUN make -j "$(nproc)" -C /tracer \
  && find /tracer/build -mindepth 1 ! -name virtual-time -delete
 
-# A stage of its own, so that a new commit rebuilds nothing else.
-FROM java AS commit
-LABEL glomers.stage=commit
-COPY docker/find-commit .gi[t] /git/
-ARG COMMIT=
-RUN /git/find-commit /git "$COMMIT" > /COMMIT && chmod a+r /COMMIT
-
 FROM java AS parts
-LABEL glomers.stage=parts
-COPY node/bin /opt/glomers/node/bin
-COPY bench/bin /opt/glomers/bench/bin
-COPY --from=jars /jars/node.jar /opt/glomers/node/target/
-COPY --from=jars /jars/bench.jar /opt/glomers/bench/target/
-COPY --from=jars /jars/glomers.jar /opt/glomers/runner/target/
-COPY docker/entrypoint docker/bench-as-maelstrom docker/maelstrom docker/prepare-maelstrom docker/check-patch /opt/glomers/docker/
-COPY docker/maelstrom-patch /opt/glomers/docker/maelstrom-patch
-COPY experiments /opt/glomers/experiments
+COPY --from=jars /jars /opt/glomers
+COPY --from=context /split/installed /opt/glomers
 COPY --from=tracer /tracer/build /opt/glomers/tracer/build
 # Modes come from the checkout, and any user may run this. A class-data archive fits only the JVM that made it, so the
 # archives are made here.
@@ -95,10 +65,9 @@ RUN sha256sum /opt/glomers/*/target/*.jar > /opt/glomers/SHA256SUMS \
 FROM java AS base
 # What nodes need stands below all else: the plain builder would install it twice for the bench and Maelstrom.
 ARG PACKAGES=
-RUN install-packages $PACKAGES
-LABEL glomers.stage=base
 # docker/entrypoint uses the link /work/results. In a sticky directory, all users may follow a link only if both have one owner.
-RUN useradd --uid 1000 --no-create-home --home-dir /tmp glomers \
+RUN install-packages $PACKAGES \
+ && useradd --uid 1000 --no-create-home --home-dir /tmp glomers \
  && install -d -o glomers -g glomers -m 1777 /work /results \
  && ln -s /opt/glomers/experiments /experiments \
  && ln -s /results /work/results && chown -h glomers /work/results \
@@ -112,30 +81,21 @@ ENTRYPOINT ["/opt/glomers/docker/entrypoint"]
 CMD ["--help"]
 
 FROM base AS bench
-ARG VERSION
 COPY --from=parts /opt/glomers /opt/glomers
+# What runs record, and --version says. It follows all large layers, since it differs with each commit.
+COPY --from=context /split/COMMIT /opt/glomers/
+ARG VERSION COMMIT=
 RUN mkdir /opt/maelstrom \
  && ln -s ../glomers/docker/bench-as-maelstrom /opt/maelstrom/maelstrom \
  && echo "bench $VERSION" > /opt/maelstrom/HARNESS
-LABEL glomers.stage=bench glomers.harness="bench ${VERSION}" glomers.version="${VERSION}"
-# What runs record, and --version says. Last, since it differs with each commit.
-COPY --from=commit /COMMIT /opt/glomers/
-ARG COMMIT=
-LABEL glomers.commit="${COMMIT:-unknown}"
+LABEL glomers.stage=bench glomers.harness="bench ${VERSION}" glomers.version="${VERSION}" glomers.commit="${COMMIT:-unknown}"
 ENV GLOMERS_COMMIT=${COMMIT}
-
-FROM base AS tools
-LABEL glomers.stage=tools
-# git: Jepsen calls it at the start of every test. gnuplot, graphviz: its plots, and the verdict depends on them.
-# procps: Maelstrom 0.2.5 pauses nodes with its kill.
-RUN install-packages git gnuplot-nox graphviz procps
 
 FROM java AS release
 LABEL glomers.stage=release
-ARG MAELSTROM_VERSION
-ARG MAELSTROM_SHA256
-ARG MAELSTROM_URL=https://github.com/jepsen-io/maelstrom/releases/download/v${MAELSTROM_VERSION}/maelstrom.tar.bz2
 RUN install-packages bzip2 ca-certificates curl unzip
+ARG MAELSTROM_VERSION MAELSTROM_SHA256
+ARG MAELSTROM_URL=https://github.com/jepsen-io/maelstrom/releases/download/v${MAELSTROM_VERSION}/maelstrom.tar.bz2
 # The jar stays as it was released. To put our patch on its class path, docker/maelstrom needs the name of its main class.
 COPY docker/unpack-release .maelstro[m]/maelstrom.tar.bz2 /tmp/release/
 RUN /tmp/release/unpack-release "$MAELSTROM_URL" "$MAELSTROM_SHA256" /tmp/release/maelstrom.tar.bz2 /opt \
@@ -144,17 +104,15 @@ RUN /tmp/release/unpack-release "$MAELSTROM_URL" "$MAELSTROM_SHA256" /tmp/releas
  && echo "maelstrom $MAELSTROM_VERSION" > /opt/maelstrom/HARNESS \
  && echo "$MAELSTROM_SHA256" > /opt/maelstrom/SHA256
 
-FROM tools AS maelstrom
-ARG VERSION
-ARG MAELSTROM_VERSION
-ARG MAELSTROM_SHA256
-COPY --from=parts /opt/glomers /opt/glomers
+FROM base AS maelstrom
+# git: Jepsen calls it at the start of every test. gnuplot, graphviz: its plots, and the verdict depends on them.
+# procps: Maelstrom 0.2.5 pauses nodes with its kill.
+RUN install-packages git gnuplot-nox graphviz procps
 COPY --from=release /opt/maelstrom /opt/maelstrom
+COPY --from=parts /opt/glomers /opt/glomers
 RUN /opt/glomers/docker/prepare-maelstrom
-ENV MAELSTROM_HOME=/opt/maelstrom
+COPY --from=context /split/COMMIT /opt/glomers/
+ARG VERSION MAELSTROM_VERSION MAELSTROM_SHA256 COMMIT=
 LABEL glomers.stage=maelstrom glomers.harness="maelstrom ${MAELSTROM_VERSION}" glomers.version="${VERSION}" \
-      glomers.maelstrom-sha256="${MAELSTROM_SHA256}"
-COPY --from=commit /COMMIT /opt/glomers/
-ARG COMMIT=
-LABEL glomers.commit="${COMMIT:-unknown}"
-ENV GLOMERS_COMMIT=${COMMIT}
+      glomers.maelstrom-sha256="${MAELSTROM_SHA256}" glomers.commit="${COMMIT:-unknown}"
+ENV MAELSTROM_HOME=/opt/maelstrom GLOMERS_COMMIT=${COMMIT}

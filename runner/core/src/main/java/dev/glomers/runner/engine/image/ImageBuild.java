@@ -46,7 +46,7 @@ public record ImageBuild(
     private static final Duration MAX_BUILD_TIME = Duration.ofMinutes(10);
     private static final int MAX_INSTRUCTION_LENGTH = 100;
     /** Only images with Maelstrom use these stages. */
-    private static final Set<String> STAGES_OF_MAELSTROM = Set.of("tools", "release");
+    private static final Set<String> STAGES_OF_MAELSTROM = Set.of("release");
 
     public record WithRelease(MaelstromRelease release, Path file) {}
 
