@@ -99,10 +99,10 @@ cases:
   - <<: *faults
     name: faults-lin-kv
     workload: lin-kv
-    # Raft must elect a leader within the second between two faults.
+    # Raft must elect a leader and serve each kind of request between two faults.
     node: {program: lin-kv, args: {strategy: raft, election-timeout: 300ms, heartbeat-interval: 100ms, leader-timeout: 250ms}}
     # With few keys, each gets enough ops for a cas to succeed.
-    options: {rate: 40, concurrency: 18, time-limit: 6, nemesis-interval: 1}
+    options: {rate: 40, concurrency: 18, time-limit: 12, nemesis-interval: 3}
 
   # Under each fault, at least one of these two designs must fail. That shows that the fault works, and that the checkers notice.
   # The nodes pass a lease on a counter around, and a node that has waited too long takes it.
