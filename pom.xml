@@ -81,8 +81,8 @@
     <classes>classes</classes>
     <archives.skip>${packed}</archives.skip>
     <compiler.warnings>-Werror</compiler.warnings>
-    <!-- Only the listed checks are on, so that a new Error Prone release can't break the build. -->
-    <compiler.plugin>-Xplugin:ErrorProne -XepDisableAllChecks -XepExcludedPaths:.*/target/generated-.* -XepOpt:NullAway:AnnotatedPackages=dev.glomers -Xep:NullAway:ERROR -Xep:ArrayEquals:ERROR -Xep:BadInstanceof:ERROR -Xep:BoxedPrimitiveEquality:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:ClassCanBeStatic:ERROR -Xep:CollectionIncompatibleType:ERROR -Xep:DeadException:ERROR -Xep:DefaultCharset:ERROR -Xep:EqualsHashCode:ERROR -Xep:EqualsIncompatibleType:ERROR -Xep:FallThrough:ERROR -Xep:FormatString:ERROR -Xep:FutureReturnValueIgnored:ERROR -Xep:IdentityBinaryExpression:ERROR -Xep:InconsistentCapitalization:ERROR -Xep:IntLongMath:ERROR -Xep:LoopOverCharArray:ERROR -Xep:MissingOverride:ERROR -Xep:MissingSuperCall:ERROR -Xep:NarrowingCompoundAssignment:ERROR -Xep:NonOverridingEquals:ERROR -Xep:OptionalEquality:ERROR -Xep:OptionalNotPresent:ERROR -Xep:ReferenceEquality:ERROR -Xep:ReturnValueIgnored:ERROR -Xep:SelfAssignment:ERROR -Xep:SelfComparison:ERROR -Xep:SelfEquals:ERROR -Xep:StreamResourceLeak:ERROR -Xep:StringCaseLocaleUsage:ERROR -Xep:StringSplitter:ERROR -Xep:SynchronizeOnNonFinalField:ERROR -Xep:ThreadJoinLoop:ERROR -Xep:UnnecessaryParentheses:ERROR -Xep:UnusedMethod:ERROR -Xep:UnusedNestedClass:ERROR -Xep:UnusedVariable:ERROR -Xep:WaitNotInLoop:ERROR</compiler.plugin>
+    <!-- Error Prone is half of the compiler's work, so only the profile long runs it. -->
+    <compiler.plugin/>
 
     <!-- For the last lines of the build. See the profile untested-jdk. -->
     <linters.skipped>false</linters.skipped>
@@ -471,6 +471,11 @@
           </executions>
         </plugin>
         <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-antrun-plugin</artifactId>
+          <version>3.1.0</version>
+        </plugin>
+        <plugin>
           <groupId>gg.jte</groupId>
           <artifactId>jte-maven-plugin</artifactId>
           <version>${jte.version}</version>
@@ -679,6 +684,28 @@
         </executions>
       </plugin>
       <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <!-- This project comes first and has no code, so even its last phase is at the start of the build. -->
+            <id>announce</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>${matrix.skip}</skip>
+              <target>
+                <echo level="info" message="On two cores, the tests take 4 to 8 minutes, and the matrix on Maelstrom about as long again."/>
+                <echo level="info" message="-Dmaelstrom.skip leaves Maelstrom out. ./glomers run matrix takes a minute or two, on the simulator."/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <!-- Writes the POM for users of the jar, without a parent and without ${revision}. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
@@ -711,6 +738,8 @@
         <minimize>true</minimize>
         <integration.forks>2</integration.forks>
         <runner.forks>3</runner.forks>
+        <!-- Only the listed checks are on, so that a new Error Prone release can't break the build. -->
+        <compiler.plugin>-Xplugin:ErrorProne -XepDisableAllChecks -XepExcludedPaths:.*/target/generated-.* -XepOpt:NullAway:AnnotatedPackages=dev.glomers -Xep:NullAway:ERROR -Xep:ArrayEquals:ERROR -Xep:BadInstanceof:ERROR -Xep:BoxedPrimitiveEquality:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:ClassCanBeStatic:ERROR -Xep:CollectionIncompatibleType:ERROR -Xep:DeadException:ERROR -Xep:DefaultCharset:ERROR -Xep:EqualsHashCode:ERROR -Xep:EqualsIncompatibleType:ERROR -Xep:FallThrough:ERROR -Xep:FormatString:ERROR -Xep:FutureReturnValueIgnored:ERROR -Xep:IdentityBinaryExpression:ERROR -Xep:InconsistentCapitalization:ERROR -Xep:IntLongMath:ERROR -Xep:LoopOverCharArray:ERROR -Xep:MissingOverride:ERROR -Xep:MissingSuperCall:ERROR -Xep:NarrowingCompoundAssignment:ERROR -Xep:NonOverridingEquals:ERROR -Xep:OptionalEquality:ERROR -Xep:OptionalNotPresent:ERROR -Xep:ReferenceEquality:ERROR -Xep:ReturnValueIgnored:ERROR -Xep:SelfAssignment:ERROR -Xep:SelfComparison:ERROR -Xep:SelfEquals:ERROR -Xep:StreamResourceLeak:ERROR -Xep:StringCaseLocaleUsage:ERROR -Xep:StringSplitter:ERROR -Xep:SynchronizeOnNonFinalField:ERROR -Xep:ThreadJoinLoop:ERROR -Xep:UnnecessaryParentheses:ERROR -Xep:UnusedMethod:ERROR -Xep:UnusedNestedClass:ERROR -Xep:UnusedVariable:ERROR -Xep:WaitNotInLoop:ERROR</compiler.plugin>
       </properties>
     </profile>
     <profile>

@@ -185,7 +185,6 @@
         <!-- Unlike exec-maven-plugin, it adds no stack trace to the error of a command. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
-        <version>3.1.0</version>
         <executions>
           <execution>
             <!-- Follows Failsafe in this phase, so it runs only if all tests have passed. -->
