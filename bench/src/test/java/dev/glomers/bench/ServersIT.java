@@ -130,7 +130,7 @@ class ServersIT {
         arguments.add("sleep 2; exec " + Path.of("src/test/resources/nodes").toAbsolutePath() + "/" + node);
         BenchRun run = BenchRun.of(directory, arguments);
         assertEquals(Bench.UNKNOWN, run.exitCode(), run::toString);
-        assertTrue(run.console().contains("\nFaults left the nodes little time to answer any "), run::toString);
+        assertTrue(run.console().contains(" succeeded. Each one overlapped with a fault "), run::toString);
     }
 
     @Test

@@ -77,6 +77,31 @@ final class SolversMistakesIT {
                 run::toString);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "no-key, '', after its cas of key sum of seq-kv had failed",
+        "no-key, ' --availability total', after its cas of key sum of seq-kv had failed",
+        "no-response, '', never answered add"
+    })
+    void aPartitionThatDroppedNothingExcusesNoMistake(
+            String mistake, String more, String expected, @TempDir Path directory) {
+        BenchRun run = run(
+                "g-counter",
+                "own_mistake.py",
+                mistake,
+                "--node-count 3 --time-limit 12 --rate 10 --nemesis partition" + more,
+                directory);
+
+        assertEquals(Bench.INVALID, run.exitCode(), run::toString);
+        assertFirstLinesHave(expected, run);
+        assertFalse(
+                Pattern.compile("overlapped|cut off|longer nemesis-interval")
+                        .matcher(run.console())
+                        .find(),
+                run::toString);
+        assertEquals(Bench.INVALID, BenchRun.of(directory, "check store/latest").exitCode());
+    }
+
     private static BenchRun run(
             String workload, String node, String mistake, @Nullable String options, Path directory) {
         needs(Need.PYTHON, Need.VIRTUAL_TIME);

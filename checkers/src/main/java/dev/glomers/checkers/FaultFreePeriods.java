@@ -35,7 +35,7 @@ public final class FaultFreePeriods {
                 if (faults.isEmpty() && op.timeNanos() >= recoveredNanos) {
                     running.put(op.process(), op);
                 }
-            } else {
+            } else if (!history.isOfHarmlessFault(op)) {
                 running.values().stream()
                         .filter(each -> op.timeNanos() - each.timeNanos() >= RESPONSE_NANOS)
                         .forEach(each -> functions.add(each.f()));

@@ -30,7 +30,9 @@ public final class FaultText {
     private final boolean hasUnnamedFault;
 
     private FaultText(History history) {
-        nemesis = Operation.ofNemesis(history);
+        nemesis = Operation.ofNemesis(history).stream()
+                .filter(each -> !history.isOfHarmlessFault(each.invocation()))
+                .toList();
         hasUnnamedFault = history.nemesisOps().stream().noneMatch(FaultText::belongsToKill);
     }
 

@@ -78,11 +78,13 @@ public record StatsChecker(boolean isOfScenario) implements Checker {
         if (new AvailabilityChecker(required).check(history).validity() == Validity.INVALID) {
             return Verdict.of(false, results).withAnomalies(anomalies);
         }
-        String cause = "Faults left the nodes little time to answer any " + String.join(" or ", missing)
-                + ": each request overlapped with a fault or with the "
-                + TimeUnit.NANOSECONDS.toSeconds(FaultFreePeriods.RECOVERY_NANOS)
-                + " s after one";
-        String fix = required instanceof Availability.Any ? "test with a longer nemesis-interval and time-limit" : "";
+        String cause =
+                "No " + String.join(" or ", missing) + " succeeded. Each one overlapped with a fault or with the "
+                        + TimeUnit.NANOSECONDS.toSeconds(FaultFreePeriods.RECOVERY_NANOS)
+                        + " s after one, so this test cannot tell whether the nodes or the faults are the cause";
+        String fix = required instanceof Availability.Any
+                ? "test without faults, and if that passes, with a longer nemesis-interval and time-limit"
+                : "";
         results.putAll(Explained.entries(Sentences.withHint(cause, fix)));
         return new Verdict(Validity.UNKNOWN, results);
     }

@@ -1,5 +1,7 @@
 package dev.glomers.bench.check;
 
+import dev.glomers.bench.nemesis.FaultEffects;
+import dev.glomers.bench.nemesis.FaultTraffic;
 import dev.glomers.bench.support.store.TestMap;
 import dev.glomers.bench.workload.WorkloadFactory;
 import dev.glomers.bench.workload.WorkloadOptions;
@@ -26,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -118,7 +121,29 @@ public record StoredHistory(
         }
         Optional<Path> text = StoreFile.find(path.resolveSibling(TEXT));
         return new StoredHistory(
-                name.toString(), read.history(), readOptions(store, shownStore), key, text, read.assumptions());
+                name.toString(),
+                withFaultEffects(store, read.history()),
+                readOptions(store, shownStore),
+                key,
+                text,
+                read.assumptions());
+    }
+
+    /** Marks the faults that met nothing, according to the counts in the store's results. */
+    public static History withFaultEffects(Path store, History history) {
+        Path file = store.resolve("results.edn");
+        try {
+            if (history.hasEffectiveFaults()
+                    && Files.isRegularFile(file)
+                    && Edn.read(file) instanceof Map<?, ?> results) {
+                return StoredSpacetime.scene(store, history)
+                        .map(scene -> new FaultEffects(scene, FaultTraffic.in(results)).markedHistory())
+                        .orElse(history);
+            }
+        } catch (IOException | EdnException e) {
+            // Without the counts, any fault may have had an effect.
+        }
+        return history;
     }
 
     /** Reads the test's options from its store. Messages will name the store as {@code shownStore}. */

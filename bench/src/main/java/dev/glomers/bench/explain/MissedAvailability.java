@@ -4,6 +4,7 @@ import dev.glomers.bench.sim.NodeNames;
 import dev.glomers.bench.support.Enumeration;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.picture.FaultInterval;
 import dev.glomers.checkers.picture.Operation;
 import dev.glomers.checkers.picture.Scene;
 import dev.glomers.checkers.text.Plural;
@@ -11,6 +12,7 @@ import dev.glomers.checkers.text.UnitFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Explains a test in which fewer requests succeeded than its option {@code availability} requires. */
 final class MissedAvailability {
@@ -29,7 +31,19 @@ final class MissedAvailability {
         return Optional.of(UnitFormat.count(failed.size()) + " of " + Plural.of(all.size(), "request")
                 + " failed, which is more than the required availability allows. "
                 + (failed.size() == 1 ? "The " : "The first was the ")
-                + request(scene, failed.get(0), failed.size() == 1));
+                + request(scene, failed.get(0), failed.size() == 1) + withoutFaults(scene, failed));
+    }
+
+    /** The fault at the first failure may be a coincidence, if requests also failed between the faults. */
+    private static String withoutFaults(Scene scene, List<Operation> failed) {
+        List<FaultInterval> faults = scene.effectiveFaults();
+        Predicate<Operation> isUndisturbed = request -> faults.stream()
+                .noneMatch(fault -> fault.startNanos() <= request.last().timeNanos()
+                        && request.invocation().timeNanos() <= fault.stopNanos(Long.MAX_VALUE));
+        long count = failed.stream().filter(isUndisturbed).count();
+        return count == 0 || isUndisturbed.test(failed.get(0))
+                ? ""
+                : " But " + UnitFormat.count(count) + " failed while no fault was active.";
     }
 
     private static String request(Scene scene, Operation request, boolean isOnly) {
@@ -49,6 +63,9 @@ final class MissedAvailability {
         boolean isLater = false;
         for (Operation change : Operation.ofNemesis(scene.history())) {
             Op op = change.last();
+            if (scene.history().isOfHarmlessFault(op)) {
+                continue;
+            }
             if (op.index() > request.invocation().index()) {
                 if (!faults.areNone() || op.index() > request.last().index()) {
                     break;
@@ -58,7 +75,9 @@ final class MissedAvailability {
             faults.apply(op);
         }
         if (faults.areNone()) {
-            return ", while no fault was active";
+            return scene.effectiveFaults().size() < scene.faultIntervals().size()
+                    ? ", although no fault affected it"
+                    : ", while no fault was active";
         }
         String state = node.flatMap(id -> stateOf(id, faults, scene.nodes()))
                 .orElseGet(() -> Enumeration.and(faults.names())

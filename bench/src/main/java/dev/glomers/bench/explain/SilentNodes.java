@@ -36,8 +36,7 @@ public final class SilentNodes {
      */
     public static List<Warning> of(Scene scene, Set<String> known, boolean isOfBench, boolean areServers) {
         History history = scene.history();
-        if (history.ops().stream().anyMatch(op -> !op.isClient())
-                || history.clientOps().noneMatch(Timeouts::timedOut)) {
+        if (history.hasEffectiveFaults() || history.clientOps().noneMatch(Timeouts::timedOut)) {
             return List.of();
         }
         Map<String, List<Op>> byNode = new TreeMap<>();

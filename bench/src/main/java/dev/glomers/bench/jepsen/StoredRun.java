@@ -1,6 +1,7 @@
 package dev.glomers.bench.jepsen;
 
 import dev.glomers.bench.check.MemoryErrors;
+import dev.glomers.bench.check.StoredHistory;
 import dev.glomers.bench.check.StoredSpacetime;
 import dev.glomers.bench.check.evidence.StoredBasis;
 import dev.glomers.bench.explain.Explanation;
@@ -56,7 +57,9 @@ public final class StoredRun {
         this.console = console;
         this.log = new HarnessLog(store.map(directory -> List.of(directory.resolve("jepsen.log"), console))
                 .orElse(List.of(console)));
-        this.history = store.flatMap(StoreFile::history).flatMap(this::readHistory);
+        this.history = store.flatMap(StoreFile::history)
+                .flatMap(this::readHistory)
+                .map(ops -> StoredHistory.withFaultEffects(store.orElseThrow(), ops));
         this.context = context;
         this.nodeLogs = new NodeLogs(store);
         this.scene = history.map(ops -> TestLogs.scene(ops, store));

@@ -11,6 +11,7 @@ import dev.glomers.checkers.text.UnitFormat;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Measures what the faults of a test did, in the same way for each engine. {@link TestedFaults} judges the result. */
@@ -35,6 +36,18 @@ public record FaultEffects(Scene scene, FaultTraffic traffic) {
                 millisOf(periods(fault)),
                 traffic.hits().get(fault),
                 requests(fault));
+    }
+
+    /** The test's history, which now knows the faults that met nothing. */
+    public History markedHistory() {
+        return scene.history()
+                .withHarmlessFaults(Arrays.stream(Fault.values())
+                        .filter(fault -> scene.history().nemesisOps().stream()
+                                .anyMatch(op ->
+                                        op.f().equals(fault.begins()) || op.f().equals(fault.ends())))
+                        .filter(fault -> of(fault).metNothing())
+                        .flatMap(fault -> Stream.of(fault.begins(), fault.ends()))
+                        .toList());
     }
 
     /** How often the fault has hit a node or a link. */

@@ -84,7 +84,7 @@ final class ValueStory {
                 ProgramOps.isReported(missing.added()) || missing.added().isMarked(ProgramOps.CALLED_IN);
         this.serverOfProgram = isOfProgram ? Optional.of(server(scene, journal)) : Optional.empty();
         this.origin = node(missing.added());
-        this.faults = scene.faultIntervals();
+        this.faults = scene.effectiveFaults();
         this.outages = Outage.of(scene);
         long end = missing.missed().map(Op::timeNanos).orElse(Long.MAX_VALUE);
         this.messages = ValueMessages.of(scene, journal, missing).stream()
@@ -299,7 +299,9 @@ final class ValueStory {
                 }
             }
         }
+        // A pause that ends only delays a message.
         return outages.stream()
+                .filter(outage -> outage.hasEndedNode() || outage.toNanos() == Outage.NEVER)
                 .filter(outage -> outage.node().equals(dest) && outage.fromNanos() <= to && outage.toNanos() >= from)
                 .map(outage -> dest + " was " + outage.what())
                 .findFirst()

@@ -47,7 +47,7 @@ final class DeadNodes {
 
     /** @param judged the nodes whose silence has no other explanation */
     DeadNodes(Scene scene, List<String> judged) {
-        this.faults = scene.faultIntervals();
+        this.faults = scene.effectiveFaults();
         List<Outage> outages = Outage.of(scene);
         if (outages.isEmpty() || Fault.mayNeedOperator(scene.history())) {
             return;

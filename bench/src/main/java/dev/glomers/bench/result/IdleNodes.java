@@ -91,7 +91,7 @@ public final class IdleNodes {
 
     private boolean isAbsent(String node) {
         List<Operation> all = requestsTo(node);
-        List<FaultInterval> faults = scene.faultIntervals();
+        List<FaultInterval> faults = scene.effectiveFaults();
         List<Outage> outages = Outage.of(scene);
         Predicate<Operation> isUnexplained = switch (activity.peerTraffic().apply(node)) {
             case NONE -> request -> outages.stream().noneMatch(outage -> isDuring(outage, node, request));

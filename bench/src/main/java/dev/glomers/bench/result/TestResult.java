@@ -171,7 +171,7 @@ public record TestResult(
                 anomalies().stream().anyMatch(anomaly -> !anomaly.kind().equals(StatsChecker.NEVER_SUCCEEDED));
         return hasOtherFailure
                         || !observedIn(Kind.CRASH, Kind.MISSING_EVIDENCE).isEmpty()
-                        || historyOrEmpty().nemesisOps().isEmpty()
+                        || !historyOrEmpty().hasEffectiveFaults()
                 ? Optional.empty()
                 : lastingGap().filter(gap -> gap.kind() != EvidenceGap.Kind.MUTED_NODES);
     }

@@ -103,8 +103,9 @@ final class Findings {
     }
 
     /** Call this after the last op. */
-    void setHistory(History history) {
-        scene = Optional.of(TestScene.of(plan, history));
+    void setHistory(History history, NetworkStats counted) {
+        FaultEffects effects = new FaultEffects(TestScene.of(plan, history), FaultTraffic.of(counted));
+        scene = Optional.of(TestScene.of(plan, effects.markedHistory()));
     }
 
     /** The history with its nodes and clients. Requires {@link #setHistory}. */
@@ -258,7 +259,7 @@ final class Findings {
     private List<String> errorReplies(History history) {
         boolean areExplained = plan.workload().servers().isPresent()
                 || plan.workload().clientProgram().isPresent()
-                || (evidence.areServers() && !history.nemesisOps().isEmpty());
+                || (evidence.areServers() && history.hasEffectiveFaults());
         return areExplained
                 ? List.of()
                 : ErrorReplies.of(history, !plan.workload().isOfMaelstrom());

@@ -79,7 +79,7 @@ final class Hangs {
         if (!lacksFinalRead && scene.history().clientOps().noneMatch(Timeouts::timedOut)) {
             return false;
         }
-        faults = scene.faultIntervals();
+        faults = scene.effectiveFaults();
         List<UnansweredRequests> silences = UnansweredRequests.in(scene).stream()
                 .filter(silence -> isResponsible(cluster.node(silence.node())))
                 .toList();

@@ -41,6 +41,7 @@ final class InterruptedWork {
         for (Op fault : history.nemesisOps()) {
             FaultKind kind = FaultKind.of(fault.f());
             if (fault.index() < request.index()
+                    || history.isOfHarmlessFault(fault)
                     || !kind.begins().equals(fault.f())
                     || !(fault.value() instanceof Map<?, ?> byNode)
                     || byNode.isEmpty()) {

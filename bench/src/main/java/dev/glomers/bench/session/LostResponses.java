@@ -36,8 +36,7 @@ final class LostResponses {
     private LostResponses() {}
 
     static Optional<Warning> warning(History history, List<Warning> known) {
-        if (!history.nemesisOps().isEmpty()
-                || known.stream().anyMatch(warning -> EXPLAINING.contains(warning.kind()))) {
+        if (history.hasEffectiveFaults() || known.stream().anyMatch(warning -> EXPLAINING.contains(warning.kind()))) {
             return Optional.empty();
         }
         List<Op> lost = history.clientOps().filter(LostResponses::isLost).toList();

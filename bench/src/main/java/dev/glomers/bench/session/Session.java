@@ -337,7 +337,7 @@ public final class Session {
     private boolean runWorkload(WorkloadRun run, Hangs hangs) throws NodeFailure, IOException, InterruptedException {
         try {
             History history = run.execute();
-            findings.setHistory(history);
+            findings.setHistory(history, run.network().stats());
             recorder.history(history);
             if (!hangs.findSuspects(findings.scene())) {
                 return false;

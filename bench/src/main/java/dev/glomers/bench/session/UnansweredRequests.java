@@ -33,7 +33,7 @@ record UnansweredRequests(String node, Optional<String> function, long sinceNano
                 scene.node(request.invocation().process()).map(byNode::get).ifPresent(all -> all.add(request));
             }
         }
-        List<FaultInterval> faults = scene.faultIntervals();
+        List<FaultInterval> faults = scene.effectiveFaults();
         List<UnansweredRequests> all = new ArrayList<>();
         byNode.forEach((node, requests) -> of(node, requests, faults).ifPresent(all::add));
         return all;

@@ -28,6 +28,9 @@ public final class History extends dev.glomers.bench.history.History implements 
     private @Nullable String error;
     private boolean hasInvocations;
     private @Nullable ClientAssignment clients;
+
+    /** The functions of the nemesis that begin and end faults which are known to have met nothing. */
+    private List<String> harmlessFunctions = List.of();
     /** For each op of a client, the index of the op that begins or ends it; or NONE. */
     private final int[] counterparts;
 
@@ -74,6 +77,7 @@ public final class History extends dev.glomers.bench.history.History implements 
         this.error = same.error;
         this.hasInvocations = same.hasInvocations;
         this.clients = clients;
+        this.harmlessFunctions = same.harmlessFunctions;
     }
 
     /** The same ops, with the node of each client, so that explanations can name it. */
@@ -81,9 +85,34 @@ public final class History extends dev.glomers.bench.history.History implements 
         return new History(this, assignment.nodes().isEmpty() ? null : assignment);
     }
 
-    /** The same ops, with the clients of the history from which they were derived. */
+    /** The same ops, with the clients and the harmless faults of the history from which they were derived. */
     public History withClientsOf(History original) {
-        return original.clients == null ? this : new History(this, original.clients);
+        return (original.clients == null ? this : new History(this, original.clients))
+                .withHarmlessFaults(original.harmlessFunctions);
+    }
+
+    /**
+     * The same ops, with the knowledge that some faults met no message and no request. These faults then explain and excuse nothing.
+     *
+     * @param functions those of the nemesis that begin and end these faults
+     */
+    public History withHarmlessFaults(List<String> functions) {
+        if (functions.isEmpty()) {
+            return this;
+        }
+        History marked = new History(this, clients);
+        marked.harmlessFunctions = List.copyOf(functions);
+        return marked;
+    }
+
+    /** Whether this op begins or ends a fault that is known to have met nothing. */
+    public boolean isOfHarmlessFault(Op op) {
+        return !op.isClient() && harmlessFunctions.contains(op.f());
+    }
+
+    /** Whether any fault may have affected the test. */
+    public boolean hasEffectiveFaults() {
+        return !nemesisOps.stream().allMatch(this::isOfHarmlessFault);
     }
 
     /** The node to which a client sent an op, if the clients are known or the op has a {@code :node}, as in Jepsen. */

@@ -51,6 +51,13 @@ public record Scene(
         return FaultInterval.of(history, faults);
     }
 
+    /** The intervals of those faults that can explain something, because they may have met a message or a request. */
+    public List<FaultInterval> effectiveFaults() {
+        return faultIntervals().stream()
+                .filter(fault -> !history.isOfHarmlessFault(fault.start().invocation()))
+                .toList();
+    }
+
     public List<Operation> clientOperations() {
         return Operation.of(history).stream()
                 .filter(each -> each.invocation().isClient())

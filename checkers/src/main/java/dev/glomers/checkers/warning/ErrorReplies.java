@@ -105,7 +105,7 @@ public final class ErrorReplies {
     }
 
     private static boolean isOutageWithoutFault(List<Reply> group, History history) {
-        if (!OF_OUTAGES.contains(group.get(0).name) || !history.nemesisOps().isEmpty()) {
+        if (!OF_OUTAGES.contains(group.get(0).name) || history.hasEffectiveFaults()) {
             return false;
         }
         int firstSuccess = history.clientOps()

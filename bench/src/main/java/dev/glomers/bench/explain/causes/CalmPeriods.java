@@ -14,7 +14,7 @@ final class CalmPeriods {
     private final long firstRestartNanos;
 
     CalmPeriods(Scene scene) {
-        faults = scene.faultIntervals();
+        faults = scene.effectiveFaults();
         // A restarted node may lack data for good.
         firstRestartNanos = Outage.of(scene).stream()
                 .filter(Outage::hasEndedNode)

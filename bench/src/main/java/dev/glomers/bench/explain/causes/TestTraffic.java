@@ -153,7 +153,7 @@ final class TestTraffic {
 
     /** When the last fault before this time ended. It is the time itself during a fault, and 0 without any. */
     long healedNanos(long timeNanos) {
-        return scene.faultIntervals().stream()
+        return scene.effectiveFaults().stream()
                 .filter(fault -> fault.startNanos() < timeNanos)
                 .mapToLong(fault -> Math.min(timeNanos, fault.stopNanos(timeNanos)))
                 .max()

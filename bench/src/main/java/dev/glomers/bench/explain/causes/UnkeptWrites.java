@@ -85,7 +85,7 @@ final class UnkeptWrites {
      * follows the writes of all nodes to one key that was only written during the partition.
      */
     static Optional<Sentences> abandonedWrites(Scene scene, Supplier<MessageJournal> journal) {
-        List<FaultInterval> faults = scene.faultIntervals();
+        List<FaultInterval> faults = scene.effectiveFaults();
         if (faults.isEmpty() || scene.nodes().size() != 2) {
             return Optional.empty();
         }
