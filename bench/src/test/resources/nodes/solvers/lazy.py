@@ -32,7 +32,8 @@ class Echo(Node):
 
 class Ids(Node):
     async def on_generate(self, body):
-        return {"id": time.time_ns() if SHORTCUT == "clock" else random.getrandbits(31)}
+        number = time.time_ns() if SHORTCUT == "clock" else random.getrandbits(31)
+        return {"id": f"{number:x}" if SHORTCUT == "random-hex" else number}
 
 
 class Broadcast(Node):

@@ -67,6 +67,15 @@ public final class Legibility {
         return encodedTypes.contains(message.type());
     }
 
+    /** Whether a plain field has this number, and not only a counter that happens to equal it. */
+    public boolean showsPlainly(Message message, long value) {
+        readJournal();
+        return groups(message).stream()
+                .flatMap(group -> group.scalars.stream())
+                .anyMatch(scalar ->
+                        scalar.text.equals(String.valueOf(value)) && isPlain.getOrDefault(scalar.field, false));
+    }
+
     /** @param isSeenElsewhere whether other messages show the value, so that its usual form is known */
     private boolean mayHide(Message message, MissingValue missing, boolean isSeenElsewhere) {
         if (message.packet().isSegment()) {

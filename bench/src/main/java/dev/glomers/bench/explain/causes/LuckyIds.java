@@ -1,11 +1,13 @@
 package dev.glomers.bench.explain.causes;
 
+import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.picture.Scene;
 import dev.glomers.checkers.text.Sentences;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
@@ -20,7 +22,16 @@ final class LuckyIds {
     private static final int MAX_RANDOM_BITS = 40;
 
     private static final List<Long> TICK_NANOS = List.of(1L, 100L, 1_000L, 1_000_000L);
-    private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,19}");
+
+    /** The digits of numbers that fit into 64 bits, by their radix. */
+    private static final SortedMap<Integer, Pattern> NUMBERS = new TreeMap<>(Map.of(
+            10,
+            Pattern.compile("-?[0-9]{1,19}"),
+            16,
+            Pattern.compile("\\p{XDigit}{1,15}"),
+            36,
+            Pattern.compile("\\p{Alnum}{1,12}")));
+
     private static final String HINT = "make each id from the node's own id and a counter, or from 128 random bits";
 
     private final List<Id> ids;
@@ -28,11 +39,18 @@ final class LuckyIds {
     private record Id(Span request, long number) {}
 
     LuckyIds(Scene scene) {
-        ids = scene.history()
-                .clientOps()
-                .filter(op -> op.isOk("generate"))
-                .takeWhile(op -> NUMBER.matcher(String.valueOf(op.value())).matches())
-                .map(op -> new Id(Span.of(op, scene), new BigInteger(String.valueOf(op.value())).longValue()))
+        List<Op> responses =
+                scene.history().clientOps().filter(op -> op.isOk("generate")).toList();
+        ids = NUMBERS.entrySet().stream()
+                .filter(form -> responses.stream()
+                        .allMatch(op -> form.getValue()
+                                .matcher(String.valueOf(op.value()))
+                                .matches()))
+                .limit(1)
+                .flatMap(form -> responses.stream()
+                        .map(op -> new Id(
+                                Span.of(op, scene),
+                                new BigInteger(String.valueOf(op.value()), form.getKey()).longValue())))
                 .toList();
     }
 

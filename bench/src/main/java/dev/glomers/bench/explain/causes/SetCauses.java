@@ -149,6 +149,9 @@ record SetCauses(TestTraffic traffic, List<MissingValue> lost) {
         Trail trail = trail(missing);
         return lastReadsWithout(missing)
                 .filter(reader -> trail.hasReached(reader.node()) == hasArrived)
+                .filter(reader -> trail.arrival(reader.node()).stream()
+                        .allMatch(message -> missing.value() instanceof Long value
+                                && traffic.legibility().showsPlainly(message, value)))
                 .findFirst()
                 .flatMap(reader -> trail.missedBy(reader, "read")
                         .map(cause -> !hasArrived && hasRoute(missing, reader)
@@ -210,7 +213,7 @@ record SetCauses(TestTraffic traffic, List<MissingValue> lost) {
             }
             Sentences loss = trail.neverArrived(last);
             Optional<Message> response = responseBeforeNextRetry(last, missing);
-            if (response.isEmpty()) {
+            if (response.isEmpty() || trail.backsOff(last)) {
                 return Optional.of(loss);
             }
             String type = TestTraffic.shown(response.get().type());

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +32,8 @@ record Trail(
         Supplier<List<Message>> possibleCarriers) {
     /** A node that has not sent a value again for so long has given up. */
     static final long GIVE_UP_NANOS = 5_000_000_000L;
+
+    private static final double MIN_BACKOFF = 1.4;
 
     static Trail of(TestTraffic traffic, String value, MissingValue written) {
         List<Message> carriers = ValueMessages.of(traffic.scene(), traffic.betweenNodes(), written);
@@ -125,18 +128,37 @@ record Trail(
                 .filter(last -> !wasDownAfter(last.src(), last.sentNanos()));
     }
 
+    /** When the value was sent over the link of this message. */
+    private long[] attemptsLike(Message last) {
+        return carriers.stream()
+                .filter(each -> each.src().equals(last.src()) && each.dest().equals(last.dest()))
+                .mapToLong(Message::sentNanos)
+                .toArray();
+    }
+
+    /** Whether each pause between the attempts was much longer than the one before, so that the next may outlast the test. */
+    boolean backsOff(Message last) {
+        long[] times = attemptsLike(last);
+        return times.length > 2
+                && times[times.length - 1] - times[times.length - 2] > GIVE_UP_NANOS / 2
+                && IntStream.range(2, times.length)
+                        .allMatch(i -> times[i] - times[i - 1] > MIN_BACKOFF * (times[i - 1] - times[i - 2]));
+    }
+
     Sentences neverArrived(Message last) {
         String src = last.src();
         String dest = last.dest();
-        long attempts = carriers.stream()
-                .filter(each -> each.src().equals(src) && each.dest().equals(dest))
-                .count();
+        int attempts = attemptsLike(last).length;
         String sent = "%s sent %s to %s %s".formatted(src, value, dest, attempts == 1 ? "once" : attempts + " times");
         String cause = sent + traffic.recordedPart() + ", but it never arrived";
         Optional<Silence> silence = Silence.find(traffic, src, dest, last.sentNanos(), Long.MAX_VALUE)
                 .filter(Silence::isAfterLoss);
         if (silence.isPresent() && attempts > 1) {
             cause += ". " + silence.get().words();
+        }
+        if (backsOff(last)) {
+            return Sentences.withHint(
+                    cause, "the pauses between the retries grew, so limit the retry timer to a second or two");
         }
         String fix = "send it again%s until %s has acknowledged it"
                 .formatted(silence.isPresent() ? " on a timer," : "", dest);

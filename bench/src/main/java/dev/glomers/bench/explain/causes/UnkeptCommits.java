@@ -50,10 +50,11 @@ final class UnkeptCommits {
         List<Listed> all = listed(journal);
         String store = "store the offsets of commit_offsets, and return them";
         List<Listed> due = all.stream().filter(each -> each.own > 0).toList();
-        if (due.size() >= MIN_LISTINGS && all.stream().allMatch(each -> each.offset <= 0)) {
+        long forgotten = due.stream().filter(each -> each.offset <= 0).count();
+        if (forgotten >= MIN_LISTINGS && 3 * forgotten > due.size()) {
             return Optional.of(Sentences.withHint(
-                    "%s returned none of the first %s committed offsets that clients asked for"
-                            .formatted(LIST, due.size()),
+                    "%s left out %s of the first %s committed offsets that clients asked for"
+                            .formatted(LIST, forgotten, due.size()),
                     store));
         }
         // As in Kafka, a node may store the offset of the next message.

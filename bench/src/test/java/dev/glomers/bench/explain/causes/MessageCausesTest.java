@@ -182,6 +182,17 @@ final class MessageCausesTest {
     }
 
     @Test
+    void aGrowingBackoffIsNotBlamedOnAnAcknowledgement() {
+        script.call(1000, 10, OpType.OK, 0, "broadcast", 7L).call(20_000, 10, OpType.OK, 2, "read", List.of());
+        List.of(1005, 1405, 4605).forEach(millis -> lost(millis, "n0", "n2", "'gossip','values':[7]"));
+        send(5000, "n2", "n0", "'gossip_ok'");
+
+        assertEquals(
+                "n0 sent 7 to n2 3 times, but it never arrived.\nHint: the pauses between the retries grew, so limit the retry timer to a second or two.",
+                cause(true));
+    }
+
+    @Test
     void aSenderThatWasKilledGetsNoAdviceToRetransmit() {
         script.call(1000, 10, OpType.OK, 0, "broadcast", 7L)
                 .nemesis(1100, "kill", Map.of("n0", Keyword.of("killed")))
