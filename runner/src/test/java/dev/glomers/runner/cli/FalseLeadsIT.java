@@ -46,13 +46,13 @@ class FalseLeadsIT {
     }
 
     @Test
-    void aLostWriteIsToldOnceWithItsClientsNodesAndFaults() {
+    void aLostWriteIsToldOnceAndNotBlamedOnAPartitionThatDroppedNothing() {
         String screen = simulate("replay", file("lost-write.txt")).out();
 
         assertOnce("read nil", screen);
         assertOnce("process 1 read nil on n1 at 3\\.0", screen);
         assertOnce("the write of 1 by process 0 had been acknowledged by n0 at 0\\.2", screen);
-        assertOnce("Faults in between: partition n0 \\| n1, n2 since 0\\.10 s", screen);
+        assertFalse(screen.contains("Faults in between"), screen);
     }
 
     @Test

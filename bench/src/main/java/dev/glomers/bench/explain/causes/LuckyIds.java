@@ -7,7 +7,6 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
@@ -24,33 +23,32 @@ final class LuckyIds {
     private static final List<Long> TICK_NANOS = List.of(1L, 100L, 1_000L, 1_000_000L);
 
     /** The digits of numbers that fit into 64 bits, by their radix. */
-    private static final SortedMap<Integer, Pattern> NUMBERS = new TreeMap<>(Map.of(
-            10,
-            Pattern.compile("-?[0-9]{1,19}"),
-            16,
-            Pattern.compile("\\p{XDigit}{1,15}"),
-            36,
-            Pattern.compile("\\p{Alnum}{1,12}")));
+    private static final List<Notation> NUMBERS = List.of(
+            new Notation(10, Pattern.compile("-?[0-9]{1,19}")),
+            new Notation(16, Pattern.compile("\\p{XDigit}{1,15}")),
+            new Notation(36, Pattern.compile("\\p{Alnum}{1,12}")));
 
     private static final String HINT = "make each id from the node's own id and a counter, or from 128 random bits";
 
     private final List<Id> ids;
+
+    private record Notation(int radix, Pattern digits) {}
 
     private record Id(Span request, long number) {}
 
     LuckyIds(Scene scene) {
         List<Op> responses =
                 scene.history().clientOps().filter(op -> op.isOk("generate")).toList();
-        ids = NUMBERS.entrySet().stream()
+        ids = NUMBERS.stream()
                 .filter(form -> responses.stream()
-                        .allMatch(op -> form.getValue()
+                        .allMatch(op -> form.digits()
                                 .matcher(String.valueOf(op.value()))
                                 .matches()))
                 .limit(1)
                 .flatMap(form -> responses.stream()
                         .map(op -> new Id(
                                 Span.of(op, scene),
-                                new BigInteger(String.valueOf(op.value()), form.getKey()).longValue())))
+                                new BigInteger(String.valueOf(op.value()), form.radix()).longValue())))
                 .toList();
     }
 
