@@ -25,7 +25,7 @@ public final class Rpc {
     private final Set<Long> definiteErrors;
 
     /** All fields of the reply. */
-    private final Map<String, Schema> form = new LinkedHashMap<>();
+    private final Map<String, Schema> form;
 
     /**
      * @param reply the fields of the reply, without {@code type}, {@code in_reply_to} and {@code msg_id}
@@ -35,11 +35,13 @@ public final class Rpc {
         this.type = type;
         this.replyType = replyType;
         this.reply = Collections.unmodifiableMap(new LinkedHashMap<>(reply));
-        this.definiteErrors = new LinkedHashSet<>(definiteErrors);
-        form.put("type", Schema.exactly(replyType));
-        form.putAll(reply);
-        form.put(MSG_ID, Schema.INT);
-        form.put(IN_REPLY_TO, Schema.INT);
+        this.definiteErrors = Collections.unmodifiableSet(new LinkedHashSet<>(definiteErrors));
+        Map<String, Schema> fields = new LinkedHashMap<>();
+        fields.put("type", Schema.exactly(replyType));
+        fields.putAll(reply);
+        fields.put(MSG_ID, Schema.INT);
+        fields.put(IN_REPLY_TO, Schema.INT);
+        this.form = Collections.unmodifiableMap(fields);
     }
 
     /** A request whose reply has its type with {@code _ok} at the end. */
