@@ -17,6 +17,8 @@ import dev.glomers.runner.archive.SampleNodes;
 import dev.glomers.runner.archive.SampleRuns;
 import dev.glomers.runner.report.Reports;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -167,7 +169,8 @@ final class ReportInBrowserIT {
     @Test
     void aLinkOfTheTableLeadsToTheCellsPageAndBack() throws InterruptedException {
         report(broadcast, 1280);
-        browser.the("#table a[href='cells/" + CELL + "/cell.html']").click();
+        browser.the("#table a[href='cells/" + URLEncoder.encode(CELL, StandardCharsets.UTF_8) + "/cell.html']")
+                .click();
         browser.await("the cell's page", () -> browser.address().endsWith("/cell.html"));
         assertTrue(browser.title().startsWith("star"), browser::title);
         assertEquals(2, browser.all(".plot").size(), "both charts are there");
@@ -197,9 +200,10 @@ final class ReportInBrowserIT {
 
     @Test
     void theChartIsOnTheFirstScreenAndTheFaultsAndTheTestsFollow() {
-        report(broadcast, 1280);
-        var chart = browser.the(".explorer svg").getRect();
+        var chart = report(repeats, 1280).the(".explorer svg").getRect();
         assertTrue(chart.getY() < 600, () -> chart.getY() + " px");
+        // Four failures and a warning come before this chart.
+        assertTrue(report(broadcast, 1280).the(".explorer svg").getRect().getY() < 750);
         assertEquals(
                 List.of("overview", "faults", "schedules", "tests"),
                 browser.script("return [...document.querySelectorAll('section[id]')].slice(0, 4).map(it => it.id)"));

@@ -31,7 +31,7 @@ final class DesignsIT {
     void aTreeAndGossipAreComparedAndNotGraded() throws IOException {
         Printed printed = run("src/test/resources/verdicts/designs-not-compared/designs.yaml");
         assertEquals(0, printed.exitCode(), printed::toString);
-        Pattern table = Pattern.compile("(?s)no faults.*?partition.*?tree.*?gossip.*?\\d ×");
+        Pattern table = Pattern.compile("(?s)tree.*?gossip.*?no faults.*?partition.*?\\d ×");
         for (String text : List.of(printed.out(), read("report.md"), read("report.html"))) {
             assertTrue(table.matcher(text).find(), text);
             assertTrue(

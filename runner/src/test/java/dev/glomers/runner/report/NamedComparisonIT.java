@@ -1,5 +1,6 @@
 package dev.glomers.runner.report;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.archive.Archive;
@@ -65,10 +66,11 @@ final class NamedComparisonIT {
         assertEverywhere("From 10 to 200 ms of latency, the maximum stable latency may have risen", first);
 
         Matcher command = Pattern.compile("run --resume \\S+ --repeats 5")
-                .matcher(first.out().replaceAll("[\\\\\\s]+", " "));
+                .matcher(first.out().replace("\\\n", ""));
         assertTrue(command.find(), first::toString);
-        assertEverywhere(
-                "the maximum stable latency rose", Printed.by(command.group().split(" ", -1)));
+        Printed resumed = Printed.asTyped(List.of(command.group().split(" ", -1)));
+        assertEquals(0, resumed.exitCode(), resumed::toString);
+        assertEverywhere("the maximum stable latency rose", glomers("show", "x"));
 
         glomers("report", "x", "--metric=msgs-per-op", "--by=node-count");
         assertEverywhere(

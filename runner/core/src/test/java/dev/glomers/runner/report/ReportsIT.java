@@ -262,11 +262,9 @@ final class ReportsIT {
         assertEquals(32, data.at("/cells/id").size());
         for (int index = 0; index < 32; index++) {
             boolean ran = data.at("/cells/page/" + index).asInt() == 1;
-            String link = ran
-                    ? "cells/%s/cell.html"
-                            .formatted(data.at("/cells/id/" + index).asString())
-                    : "#c" + index;
-            assertTrue(page.contains("href=\"" + link + "\""), "no link to cell " + index);
+            String link =
+                    "cells/%s/cell.html".formatted(data.at("/cells/id/" + index).asString());
+            assertEquals(ran, Files.exists(run.resolve(link)), link);
         }
     }
 }

@@ -72,8 +72,7 @@ public record RunScreen(Terminal terminal, Run run) {
         List<String> answer = answer(room);
         int spare = room - answer.size();
 
-        // The details of failures must not push the comparison that the user has asked for off the screen.
-        boolean isAnswerLast = run.manifest().plan().stream().anyMatch(planned -> planned.report() != null);
+        boolean isAnswerLast = isAnswerLast();
         if (isAnswerLast) {
             printFailures(scenarios);
         }
@@ -94,11 +93,17 @@ public record RunScreen(Terminal terminal, Run run) {
     /** Prints every answer and the table of all tests, however many lines that takes. */
     public void printVerbose() {
         terminal.println();
+        List<Answer> answers = Answer.of(Variation.of(run));
+        if (!isAnswerLast()) {
+            printAnswers(answers);
+        }
         TestTable table = new TestTable(terminal, run);
         table.print(SummaryTable.MAX_ROWS, true);
         table.printMargins();
         terminal.println();
-        printAnswers(Answer.of(Variation.of(run)));
+        if (isAnswerLast()) {
+            printAnswers(answers);
+        }
         CellGroup.of(run.cells()).forEach(this::printRemarks);
         FailedTests.of(run.cells()).stream()
                 .filter(FailedTests::isExpected)
@@ -124,7 +129,16 @@ public record RunScreen(Terminal terminal, Run run) {
             AnswerText.of(terminal, answer, Integer.MAX_VALUE).lines().forEach(terminal::println);
             terminal.println();
         }
-        advice(answers).forEach(terminal::println);
+        List<String> advice = advice(answers);
+        advice.forEach(terminal::println);
+        if (!advice.isEmpty()) {
+            terminal.println();
+        }
+    }
+
+    /** Details must not push a comparison that the experiment has asked for off the screen. */
+    private boolean isAnswerLast() {
+        return run.manifest().plan().stream().anyMatch(planned -> planned.report() != null);
     }
 
     /** How to choose another comparison, and how to decide an open one. */

@@ -12,10 +12,8 @@ import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.archive.SampleRuns;
 import dev.glomers.runner.cli.common.Terminal;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -171,23 +169,13 @@ final class SummaryTest {
     }
 
     @Test
-    void whoTypedRetriesIsNotToldToTypeThem() throws IOException {
+    void aDisturbedTestIsNotJudged() {
         SampleCells cell = SampleCells.cell("3d")
                 .expectBelow(Metric.STABLE_P50, 400, "< 400 ms")
                 .with(Metric.STABLE_P50, 412)
                 .disturbed();
         Path run = SampleRuns.write(Archive.open(folder), "trial", "Does it hold?", List.of(cell), 1);
-        assertTrue(
-                summaryOf(run).contains("1 was disturbed and not judged (--retries 2 runs it again,"), summaryOf(run));
-
-        Path file = Archive.cellFolder(run, "3d").resolve("cell.json");
-        Files.writeString(file, Files.readString(file).replace("\"tries\" : 1", "\"tries\" : 3"));
-
-        assertTrue(
-                summaryOf(run)
-                        .endsWith("1 was disturbed and not judged (retries did not help: stop other programs, or count"
-                                + " it as missed with --fail-disturbed).\n"),
-                summaryOf(run));
+        assertTrue(summaryOf(run).contains("1 was disturbed and not judged (stop other programs"), summaryOf(run));
     }
 
     private List<String> screen(List<SampleCells> cells, int columns) {

@@ -139,10 +139,13 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
                                     + " (" + range + share + ")",
                             false));
                 });
-        if (clauses.isEmpty()) {
-            clauses.add(harms.isEmpty() ? new Finding("got clearly worse in no setting", false) : clause(harms.get(0)));
-        }
-        return clauses;
+        // The worst mean must not be left out because it is noisy.
+        harms.stream()
+                .limit(1)
+                .filter(worst -> !worst.judged().isClear())
+                .map(this::clause)
+                .forEach(clauses::add);
+        return clauses.isEmpty() ? List.of(new Finding("got clearly worse in no setting", false)) : clauses;
     }
 
     private boolean isHarm(MetricChange change) {
