@@ -41,11 +41,11 @@
             (iterate #(+ % (* 2 interval)) (quot interval 2)))))
 
 (defn- sure-periods
-  "The beginnings and ends of a fault among these ops. A small cluster has no minority, and a ring can spare all links in use."
-  [fault ops {:keys [nodes time-limit partition-shape]}]
+  "The beginnings and ends of a fault among these ops. In a small cluster, some targets have no node."
+  [fault ops {:keys [nodes time-limit]}]
   (let [unsure (cond-> #{:minority-third}
-                 (not partition-shape) (conj :majorities-ring)
-                 (= 1 (count nodes))   (conj :minority))]
+                 (< (count nodes) 3) (conj :majorities-ring)
+                 (< (count nodes) 2) (conj :minority))]
     (for [[{:keys [time value]} end] (partition-all 2 (filter (comp (set (functions fault)) :f) ops))
           :when (not (unsure (if (vector? value) (first value) value)))]
       [time (:time end (nanos time-limit))])))

@@ -6,7 +6,6 @@ import dev.glomers.bench.nemesis.FaultHits;
 import dev.glomers.bench.nemesis.FaultReach;
 import dev.glomers.bench.nemesis.FaultTiming;
 import dev.glomers.bench.nemesis.FaultTrait;
-import dev.glomers.bench.nemesis.Split;
 import dev.glomers.bench.nemesis.TestedFaults;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.OptionRules;
@@ -17,7 +16,6 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.session.Session;
 import dev.glomers.bench.workload.WorkloadFactory;
 import dev.glomers.checkers.history.History;
-import dev.glomers.checkers.picture.FaultInterval;
 import dev.glomers.checkers.text.UnitFormat;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -119,16 +117,10 @@ public final class FaultSeeds {
         }
         long limitNanos = Duration.ofSeconds(plan.timeLimitSeconds()).toNanos();
         long nanos = schedule.periods(fault).stream()
-                // A ring can spare all links that a sparse topology uses.
-                .filter(period -> plan.faults().partitionShape().isPresent() || !isRing(period))
                 .mapToLong(period -> Math.min(limitNanos, period.stopNanos(limitNanos)) - period.startNanos())
                 .sum();
         return UnitFormat.secondsOf(nanos)
                 >= Math.min(plan.faults().intervalSeconds(), MIN_SHARE * plan.timeLimitSeconds());
-    }
-
-    private static boolean isRing(FaultInterval period) {
-        return Split.of(period.start().invocation()).equals(Optional.of(Split.RING));
     }
 
     /** Whether a killed node comes back while clients still have time to use it. */
