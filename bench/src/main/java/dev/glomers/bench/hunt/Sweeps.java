@@ -20,7 +20,7 @@ public final class Sweeps {
     /** After so many tests, a small cluster has had each partition many times. */
     private static final int FIRST_TESTS = 24;
 
-    /** Sweeps are long, so this gives them about half of the CPU time. Crashes need the rest. */
+    /** Sweeps are long, so this gives them up to half of the CPU time. Crashes need the rest. */
     private static final int FIRST_TESTS_PER_SWEEP = 3;
 
     /** Neither period shares a factor with the cycles of the swarm's tests and openings, so none of those is always replaced. */
