@@ -57,16 +57,16 @@ final class MatrixVariablesIT {
     }
 
     @Test
-    void theNodeIsBuiltOnceAndGetsEachValueBesideItsSecrets() throws IOException {
+    void aNodeWhoseBuildIgnoresTheVariableIsBuiltOnceAndGetsEachValue() throws IOException {
         needs(Need.PYTHON);
         Files.writeString(folder.resolve("echo.py"), NODE);
         String node =
-                "{command: [python3, echo.py], build: 'echo $BATCH_MS >> builds', env: {BATCH_MS: 7, TOKEN: x7k2m9q4z}}";
+                "{command: [python3, echo.py], build: 'echo once >> builds', env: {BATCH_MS: 7, TOKEN: x7k2m9q4z}}";
 
         glomers("run", experiment(node, "env.BATCH_MS"), "--engine=simulator");
 
         Path run = newestRun().directory();
-        assertEquals(List.of("7"), Files.readAllLines(folder.resolve("builds")));
+        assertEquals(List.of("once"), Files.readAllLines(folder.resolve("builds")));
         assertEquals(List.of("10", "100"), RunTable.read(run).column("env.BATCH_MS"));
         for (String value : List.of("10", "100")) {
             Path test = Archive.cellFolder(run, "env.BATCH_MS=" + value);
