@@ -47,10 +47,7 @@ final class Assignment {
                     .filter(program -> takes(program, workload))
                     .toList();
             if (takers.isEmpty()) {
-                Probes.forEach(programs, program -> program.ask(List.of(workload)));
-                takers = programs.stream()
-                        .filter(program -> program.workloads().contains(workload))
-                        .toList();
+                takers = standIns(workload);
             }
             Map<Candidate, ProgramName> names = new LinkedHashMap<>();
             takers.forEach(program -> names.put(program.candidate(), name(program)));
@@ -86,6 +83,16 @@ final class Assignment {
             program.ask(workloads);
             program.askUntilKnown();
         }
+    }
+
+    /** The programs for other workloads that also answer this one, or else those that attempt it. */
+    private List<Behaviour> standIns(String workload) throws InterruptedException {
+        Probes.forEach(programs, program -> program.ask(List.of(workload)));
+        boolean isAnswered =
+                programs.stream().anyMatch(program -> program.answered().contains(workload));
+        return programs.stream()
+                .filter(program -> (isAnswered ? program.answered() : program.attempted()).contains(workload))
+                .toList();
     }
 
     private boolean takes(Behaviour program, String workload) {
