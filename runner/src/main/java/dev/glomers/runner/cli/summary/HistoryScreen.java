@@ -1,5 +1,7 @@
 package dev.glomers.runner.cli.summary;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.cli.common.Terminal;
@@ -82,6 +84,12 @@ public record HistoryScreen(Terminal terminal, History history) {
                 metrics.stream().map(Numbers::nameWithUnit).toList(),
                 configurations.stream().map(SafeText::visible).toList(),
                 rows,
-                "Means of the repeats. A ratio marks a step; those with ? may be chance.");
+                "Means of the repeats. A ratio marks a step; those with ? may be chance."
+                        + rows.stream()
+                                .map(AnswerTable.Row::mark)
+                                .filter(mark -> mark != StatusMark.GOOD)
+                                .distinct()
+                                .map(mark -> " " + mark.sign() + " some tests: " + mark.meaning() + ".")
+                                .collect(joining()));
     }
 }

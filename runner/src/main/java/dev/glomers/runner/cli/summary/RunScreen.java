@@ -59,7 +59,6 @@ public record RunScreen(Terminal terminal, Run run) {
     private static final int MAX_UNCUT_ROWS = 24;
 
     private static final int MAX_ANSWER_ROWS = 36;
-    private static final int MIN_ADVISED_REPEATS = 5;
     private static final int MAX_EXPLAINED = 3;
     private static final int MAX_NAMED = 12;
 
@@ -154,10 +153,9 @@ public record RunScreen(Terminal terminal, Run run) {
             });
             OptionalInt repeats = cases.stream()
                     .filter(CaseAnswer::isOpen)
-                    .flatMap(open -> CellGroup.of(open.cells()).stream())
-                    .mapToInt(group -> group.cells().size())
+                    .mapToInt(CaseAnswer::moreRepeats)
                     .max();
-            repeats.ifPresent(count -> MoreRepeats.command(run, Math.max(MIN_ADVISED_REPEATS, 2 * count))
+            repeats.ifPresent(count -> MoreRepeats.command(run, count)
                     .ifPresent(command ->
                             part.pasteable("More repeats may settle it: ", TestHints.forThisShell(command))));
         });

@@ -26,6 +26,9 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
     /** With more contests, the sentence names only the extremes. */
     private static final int MAX_CLAUSES = 4;
 
+    /** A curve has no slope if it leaves the straight line by more than this share of its whole change. */
+    private static final double MAX_BEND = 0.15;
+
     /** The change in one contest from its first value to its last number, or to its worst value. */
     private record Change(Contest contest, Alternative from, Alternative to, MetricChange judged) {}
 
@@ -221,8 +224,15 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
         double from = axis.numbers().get(change.from().index());
         double to = axis.numbers().get(change.to().index());
         if (to > from && axis.name().equals(TestOption.LATENCY.label()) && metric.unit() == Metric.Unit.MILLIS) {
-            return ", " + UnitFormat.threeDigits(Math.abs(judged.after() - judged.before()) / (to - from))
-                    + " ms per ms on average";
+            double slope = (judged.after() - judged.before()) / (to - from);
+            boolean isStraight = change.contest().measured(metric).stream()
+                    .mapToDouble(it -> it.mean(metric)
+                            - judged.before()
+                            - slope * (axis.numbers().get(it.index()) - from))
+                    .allMatch(error -> Math.abs(error) <= MAX_BEND * Math.abs(slope) * (to - from));
+            return isStraight
+                    ? ", " + UnitFormat.threeDigits(Math.abs(slope)) + " ms per ms on average"
+                    : ", not linearly";
         }
         double doublings = StrictMath.log(to / from) / StrictMath.log(2);
         return from > 0 && doublings > 1 && judged.hasRatio()
@@ -240,13 +250,13 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
                 .collect(joining());
     }
 
-    /** What the last value has measured, if its tests have failed. */
+    /** What the further values have measured, whose tests have failed. */
     private String beyond(Change change) {
-        Alternative last = change.contest().alternatives().get(axis.size() - 1);
-        return Sample.meanOf(last.cells(), metric)
-                .filter(any -> !last.has(metric) && last.failures() > 0)
-                .map(mean -> ", and reached " + Numbers.mean(metric, mean) + " in the failing configuration with "
-                        + axis.words(last.index()))
-                .orElse("");
+        List<String> failed = change.contest().alternatives().stream()
+                .filter(it -> it.index() > change.to().index() && it.failures() > 0)
+                .flatMap(it -> Sample.meanOf(it.cells(), metric).stream()
+                        .map(mean -> Numbers.mean(metric, mean) + " with " + axis.words(it.index())))
+                .toList();
+        return failed.isEmpty() ? "" : ", and reached " + Enumeration.some(failed, 3) + ", where tests failed";
     }
 }

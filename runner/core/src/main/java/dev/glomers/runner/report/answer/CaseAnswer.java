@@ -23,6 +23,8 @@ public record CaseAnswer(CaseSummary summary, List<Contest> contests, Comparison
     /** The pairs of a longer sweep are counted, but not all tested, since they grow with the square of its values. */
     private static final int MAX_REFERENCES = 8;
 
+    private static final int MIN_ADVISED_REPEATS = 5;
+
     /** An answer for each summary that the user has asked for, or that varies something. */
     public static List<CaseAnswer> of(Variation variation) {
         boolean isMatrix = CaseSummary.isMatrix(variation);
@@ -98,14 +100,9 @@ public record CaseAnswer(CaseSummary summary, List<Contest> contests, Comparison
         if (values.size() > 1
                 && cells().stream().noneMatch(Alternative::hasFailed)
                 && values.stream().distinct().count() == 1) {
-            return List.of(new Finding(
-                    "The %s stayed at %s in %s %s tests."
-                            .formatted(
-                                    metric.words(),
-                                    Numbers.mean(metric, values.get(0)),
-                                    values.size() == cells().size() ? "all" : values.size() + " of",
-                                    cells().size()),
-                    false));
+            String tests = values.size() + (values.size() == cells().size() ? " tests." : " tests that measured it.");
+            String value = Numbers.mean(metric, values.get(0));
+            return List.of(new Finding("The " + metric.words() + " stayed at " + value + " in all " + tests, false));
         }
         List<Finding> findings = new ArrayList<>();
         if (summary.isComparable() && (!comparesDesigns() || summary.by().isNumeric())) {
@@ -126,6 +123,12 @@ public record CaseAnswer(CaseSummary summary, List<Contest> contests, Comparison
         return summary.metrics().stream()
                 .flatMap(metric -> findings(metric).stream())
                 .anyMatch(Finding::isOpen);
+    }
+
+    /** The number of repeats to try next. */
+    public int moreRepeats() {
+        return Math.max(
+                MIN_ADVISED_REPEATS, 2 * cells().size() / CellGroup.of(cells()).size());
     }
 
     /** The line of an experiment that asks for this answer. */

@@ -24,6 +24,8 @@ record TableLayout(CaseAnswer answer) {
     /** Shorter latencies consist mostly of the delay that the harness gives each message. */
     private static final double HARNESS_DELAY_MS = 5;
 
+    private static final String UNKNOWN_TESTS = "A leading ? marks inconclusive tests, which compared means leave out.";
+
     AnswerTable table() {
         List<Contest> contests = answer.contests();
         List<String> values = answer.summary().by().labels();
@@ -118,16 +120,18 @@ record TableLayout(CaseAnswer answer) {
         Stream.concat(rows.stream().map(AnswerTable.Row::mark), entries.stream().map(AnswerTable.Entry::mark))
                 .filter(mark -> mark != StatusMark.GOOD)
                 .distinct()
-                .forEach(mark -> notes.add(mark.sign() + " " + mark.meaning() + "."));
+                .map(mark -> mark == StatusMark.UNSURE ? UNKNOWN_TESTS : mark.sign() + " " + mark.meaning() + ".")
+                .forEach(notes::add);
         if (!answer.summary().confounders().isEmpty()) {
             notes.add("The cases also differ in "
                     + Enumeration.and(answer.summary().confounders()) + ".");
         }
         if (hasMeanBelow(1, Metric.STABLE_P50, Metric.STABLE_P95, Metric.STABLE_P99, Metric.STABLE_MAX)) {
             notes.add(
-                    "Stable latency is a lower bound, here below one hop. A higher rate and overtaking: true make it more exact.");
+                    "Stable latency is a lower bound, here below one hop. To tighten it, raise rate and turn on overtaking.");
         }
-        if (answer.summary().metrics().contains(Metric.OK_FRACTION)) {
+        if (answer.summary().metrics().contains(Metric.OK_FRACTION)
+                && Sample.meanOf(answer.cells(), Metric.FAIL_COUNT).orElse(0.0) > 0) {
             notes.add("A refused request, such as a cas that finds another value, is no success.");
         }
         if (Axes.value(answer.cells().get(0), TestOption.OVERTAKING.label()).equals("false")

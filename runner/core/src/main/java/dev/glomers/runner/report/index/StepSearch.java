@@ -15,6 +15,7 @@ import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.support.statistics.PassRate;
 import dev.glomers.runner.support.statistics.Steps;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -98,10 +99,9 @@ public record StepSearch(History history) {
             // In virtual time, the same seeds give other results only if the program or its options have changed.
             boolean isExact = isJump
                     && RunClock.of(history.runs().get(0).run().manifest()) == RunClock.VIRTUAL
-                    && previous.sample()
-                            .bySeed()
-                            .keySet()
-                            .equals(point.sample().bySeed().keySet());
+                    && !Collections.disjoint(
+                            previous.sample().bySeed().keySet(),
+                            point.sample().bySeed().keySet());
             if (levels.contains(at) && !isExact) {
                 Sample before = joined(points.subList(levels.headSet(at).last(), at));
                 Sample after = joined(points.subList(at, levels.tailSet(at + 1).first()));

@@ -124,7 +124,7 @@ function startDots(svg, status) {
 function explanationOf(view, dotName) {
   if (view.values.length === 0) return "No test has measured this metric with these values.";
   return `A dot is one ${dotName}, and opens it.`
-    + (view.points.some(point => point.margin !== null) ? " Bars are 95 % confidence intervals of the means, dotted if cut off. A clear difference needs 99 % or more." : "")
+    + (view.points.some(point => point.margin !== null) ? " Bars are 95 % confidence intervals of the means, dotted if cut off. Differences are judged seed by seed, with at least 99 % confidence." : "")
     + (view.limits.length > 0 ? ` Limit: ${view.limits.map(limit => shown(limit)).join(", ")}.` : "");
 }
 

@@ -131,6 +131,13 @@ final class AnswerTest {
     }
 
     @Test
+    void aBentCurveGetsNoSlope() {
+        List.of(10, 50, 100).forEach(latency -> addLimited("star", "latency=" + latency, 1, latency == 100 ? 90 : 0));
+        choose("latency", Metric.STABLE_MAX);
+        assertSays("(0 → 90 ms, not linearly)");
+    }
+
+    @Test
     void aLimitThatIsMissedInBetweenIsNoThresholdAndThePeakIsNamed() {
         List.of(1, 2, 3).forEach(nodes -> addLimited("star", "node-count=" + nodes, 1, nodes == 2 ? 900 : 100));
         choose("node-count", Metric.STABLE_MAX);
@@ -144,7 +151,8 @@ final class AnswerTest {
         List.of(10, 20, 90).forEach(latency -> addSteady("star", "latency=" + latency, latency));
         lastRepeats().get(0).ended(CellStatus.INVALID, 1, "No cas succeeded.");
 
-        assertSays("From 10 to 20 ms of latency, the messages per operation rose 2 × (10 → 20), and reached 90 in");
+        assertSays(
+                "From 10 to 20 ms of latency, the messages per operation rose 2 × (10 → 20), and reached 90 with 90");
         assertEquals("✗ 90 ms of latency: ✗ 90 1/3 not valid", rows().get(2));
     }
 
