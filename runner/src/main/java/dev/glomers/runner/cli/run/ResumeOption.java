@@ -27,7 +27,7 @@ final class ResumeOption {
             arity = "0..1",
             parameterConsumer = RunOrNothing.class,
             description = "Resume the unfinished run or hunt RUN, or the newest one of this experiment. Finished"
-                    + " tests do not run again, unless their engine had failed. `--resume=auto` starts anew"
+                    + " tests do not run again, unless their engine had failed or their search for races was cut short. `--resume=auto` starts anew"
                     + " if there is nothing to resume, which suits schedulers that repeat a command.")
     private @Nullable String wanted;
 
