@@ -1,5 +1,4 @@
 @import dev.glomers.runner.report.Page
-@import dev.glomers.runner.report.analysis.ScalingSeries
 @import dev.glomers.runner.report.analysis.VerdictGrid
 @import dev.glomers.runner.report.format.Numbers
 @param Page page
@@ -17,16 +16,5 @@ ${page.setupOf(grid)}
 
 
 $unsafe{page.legend()}
-
-@endif
-@if(!page.scaled().isEmpty())
-## Scaling limits
-
-| case | parameter | works up to | limit reached at | why |
-| --- | --- | --- | --- | --- |
-@for(ScalingSeries it : page.scaled())
-| **${it.name()}** | ${it.parameter()} | ${it.worksUpTo()} | ${it.limitAt()} | ${it.why()} |
-@endfor
-
 
 @endif

@@ -20,7 +20,7 @@ final class FaultGridIT {
     private static final String TWO_CASES = """
             question: What breaks?
             workload: g-counter
-            options: {node-count: 3, rate: 40, time-limit: 3, nemesis-interval: 0.3}
+            options: {node-count: 3, rate: 40, time-limit: 6, nemesis-timing: regular}
             matrix: {nemesis: [none, duplicate]}
             cases:
               - {name: sizes, node: g-counter, matrix: {node-count: [2, 3]}}

@@ -7,7 +7,6 @@ import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.report.analysis.CaseSummary;
-import dev.glomers.runner.report.analysis.ScalingSeries;
 import dev.glomers.runner.report.analysis.TunedRun;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.analysis.VerdictGrid;
@@ -165,10 +164,6 @@ public record Page(
         return !variation.isClass() && tuned == null ? PublishedComparison.of(run()) : List.of();
     }
 
-    public List<ScalingSeries> scaled() {
-        return ScalingSeries.of(variation);
-    }
-
     /** The tests without repeats that neither a grid nor an answer covers. For many, their table is easier to read. */
     public List<CellRecord> cards() {
         Set<CellRecord> covered = new HashSet<>(grid == null ? List.of() : grid.cells());
@@ -181,7 +176,7 @@ public record Page(
         return others.size() <= MAX_CARDS ? others : List.of();
     }
 
-    /** Whether the grid of faults or the scaling limits come before the charts, since they answer for several cases. */
+    /** Whether the grid of faults comes before the charts, since it answers for several cases. */
     public boolean beginsWithOverview() {
         return answers.stream().limit(1).anyMatch(Overview.class::isInstance);
     }

@@ -115,7 +115,7 @@ public final class NodeBuilds implements AutoCloseable {
     /**
      * Returns the cells with the built nodes. If a build fails, the node is {@link NodeSpec.Missing}.
      *
-     * @throws UserError if a program is broken, and none of the cells would show that
+     * @throws dev.glomers.runner.support.UserError if a program is broken, and none of the cells would show that
      */
     public List<Cell> ready(List<Cell> cells) throws InterruptedException {
         return ready(cells, ProgramFates::requireTestsForBroken);

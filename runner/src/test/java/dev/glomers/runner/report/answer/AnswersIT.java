@@ -12,13 +12,11 @@ import dev.glomers.runner.archive.ReportChoice;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.cli.Printed;
 import dev.glomers.runner.report.analysis.CaseSummary;
-import dev.glomers.runner.report.analysis.ScalingSeries;
 import dev.glomers.runner.report.analysis.Variation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,14 +36,6 @@ final class AnswersIT {
 
     private static CaseSummary summary(Run run) {
         return CaseSummary.of(Variation.of(run)).get(0);
-    }
-
-    @Test
-    void aHealthyRaftHasNoLimitAlthoughReplicationTakesTime() {
-        ScalingSeries series = ScalingSeries.of(Variation.of(run("report-invents-a-limit/raft.yaml", 1)))
-                .get(0);
-        assertEquals(Optional.empty(), series.limit());
-        assertEquals("5", series.worksUpTo());
     }
 
     @Test

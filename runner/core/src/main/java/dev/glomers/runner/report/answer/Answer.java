@@ -7,13 +7,12 @@ import java.util.List;
 
 /** What one part of a run has shown: a table, and what a reader should conclude from it. */
 public sealed interface Answer permits CaseAnswer, Overview {
-    /** What the user has asked for and comparisons of designs, then overviews of many cases, then the other cases. */
+    /** What the user has asked for and comparisons of designs, then the overview of faults, then the other cases. */
     static List<Answer> of(Variation variation) {
         List<CaseAnswer> cases = CaseAnswer.of(variation);
         List<Answer> answers = new ArrayList<>();
         cases.stream().filter(CaseAnswer::leads).forEach(answers::add);
         Overview.ofFaults(variation).ifPresent(answers::add);
-        Overview.ofScaling(variation).ifPresent(answers::add);
         cases.stream().filter(answer -> !answer.leads()).forEach(answers::add);
         return answers;
     }

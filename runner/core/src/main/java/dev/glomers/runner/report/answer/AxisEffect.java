@@ -155,6 +155,24 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
         return change.exceedsThreshold() && change.isRise() == metric.lessIsBetter();
     }
 
+    private boolean isClearHarm(MetricChange change) {
+        return change.isClear() && isHarm(change);
+    }
+
+    /** Even an undecided change has a largest plausible size, which is often all that a reader needs. */
+    private String bound(MetricChange change) {
+        return change.uncertainty()
+                .filter(known -> change.isOpen() && known.estimate().isPresent())
+                .map(known -> change.before()
+                        + (change.isRise()
+                                ? known.interval().high()
+                                : known.interval().low()))
+                .filter(extreme -> extreme > 0 && (metric.unit() != Metric.Unit.FRACTION || extreme < 1))
+                .map(extreme -> ", and very likely not " + (change.isRise() ? "above " : "below ")
+                        + Numbers.mean(metric, extreme))
+                .orElse("");
+    }
+
     private Finding clause(Change change) {
         MetricChange judged = change.judged();
         String where = new SettingScope(contests).of(List.of(change.contest()));
@@ -175,7 +193,8 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
                 ? (verb(judged) + " " + factor(judged)).strip()
                 : "showed no clear change";
         return new Finding(
-                verb + where + " (" + figures + growth(change) + turningPoint(change) + ")" + beyond(change),
+                verb + where + " (" + figures + growth(change) + bound(judged) + turningPoint(change) + ")"
+                        + beyond(change),
                 judged.isOpen());
     }
 
@@ -189,6 +208,17 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
                         && !change.to().changeFrom(other, metric, family).isClear())
                 .toList();
         String ratio = judged.hasRatio() ? ", " + judged.ratioText() : "";
+        if (!judged.isClear()
+                && rankedBesideFirst(change.contest()).stream()
+                        .noneMatch(other ->
+                                isClearHarm(change(change.contest(), other).judged()))) {
+            return new Finding(
+                    "did not get clearly worse under any"
+                            + (axis.name().equals(Axes.NEMESIS) ? " fault" : " other value") + where + " (at worst "
+                            + figures + ratio + ", under "
+                            + axis.words(change.to().index()) + bound(judged) + ")",
+                    judged.isOpen());
+        }
         String doubt = close.isEmpty() || !judged.isClear()
                 ? ""
                 : ", but not clearly more than under "

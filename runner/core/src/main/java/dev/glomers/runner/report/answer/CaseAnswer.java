@@ -81,6 +81,9 @@ public record CaseAnswer(CaseSummary summary, List<Contest> contests, Comparison
     public List<String> sentences() {
         List<String> sentences = new ArrayList<>();
         summary.metrics().forEach(metric -> sentences.addAll(sentencesAbout(metric)));
+        if (comparesDesigns() && summary.isChosen()) {
+            new Tradeoffs(contests, summary.metrics()).sentence().ifPresent(sentences::add);
+        }
         if (summary.by().isNumeric()) {
             sentences.addAll(Thresholds.sentences(summary.by(), contests));
         }

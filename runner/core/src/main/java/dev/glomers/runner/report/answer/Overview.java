@@ -1,8 +1,6 @@
 package dev.glomers.runner.report.answer;
 
 import dev.glomers.runner.archive.CellRecord;
-import dev.glomers.runner.report.analysis.CaseSummary;
-import dev.glomers.runner.report.analysis.ScalingSeries;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.analysis.VerdictGrid;
 import dev.glomers.runner.report.format.Axes;
@@ -43,31 +41,5 @@ public record Overview(String name, List<CellRecord> cells, List<String> sentenc
                 grid.cells(),
                 Shortfalls.sentences(grid.cells(), true),
                 new AnswerTable(faults, List.of(""), rows, String.join(" ", notes)));
-    }
-
-    /** How far each case goes, if several cases vary one number each, and are not compared as designs. */
-    public static Optional<Overview> ofScaling(Variation variation) {
-        List<ScalingSeries> all = ScalingSeries.of(variation);
-        if (all.size() < 2 || CaseSummary.of(variation).size() < 2) {
-            return Optional.empty();
-        }
-        List<CellRecord> cells = new ArrayList<>();
-        List<AnswerTable.Row> rows = new ArrayList<>();
-        for (ScalingSeries series : all) {
-            List<CellRecord> own = series.steps().stream()
-                    .flatMap(step -> step.cells().stream())
-                    .toList();
-            Stream<AnswerTable.Entry> entries = Stream.of(series.parameter(), series.worksUpTo(), series.limitAt())
-                    .map(text -> AnswerTable.Entry.of(SafeText.visible(text), StatusMark.GOOD));
-            rows.add(new AnswerTable.Row(SafeText.visible(series.name()), StatusMark.ofAll(own), entries.toList()));
-            cells.addAll(own);
-        }
-        List<String> headings = List.of("parameter", "works up to", "limit reached at");
-        return Optional.of(new Overview(
-                "scaling limits",
-                cells,
-                List.of(all.stream().filter(it -> it.limit().isPresent()).count() + " of " + all.size()
-                        + " cases reach a limit."),
-                new AnswerTable(headings, List.of(""), rows, "")));
     }
 }

@@ -10,7 +10,9 @@ import dev.glomers.runner.report.format.Bound;
 import dev.glomers.runner.report.format.SafeText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Says up to which value of a numeric axis each limit of the experiment holds in all repeats. */
 final class Thresholds {
@@ -50,13 +52,19 @@ final class Thresholds {
     private static Optional<String> range(String limit, Dimension axis, Contest contest) {
         List<Integer> met = new ArrayList<>();
         List<Integer> missed = new ArrayList<>();
+        // A mean can be within a limit that single repeats miss.
+        Map<Integer, String> shares = new TreeMap<>();
         for (Alternative alternative : contest.alternatives()) {
             List<CellRecord.ExpectationResult> results = alternative.cells().stream()
                     .filter(cell -> Variant.isMeasured(cell) || Alternative.hasFailed(cell))
                     .flatMap(cell -> cell.expectations().stream())
                     .filter(result -> name(result).equals(limit))
                     .toList();
-            if (results.stream().anyMatch(result -> !result.met())) {
+            long misses = results.stream().filter(result -> !result.met()).count();
+            if (misses > 0) {
+                shares.put(
+                        alternative.index(),
+                        misses < results.size() ? " in " + misses + " of " + results.size() + " tests" : "");
                 missed.add(alternative.index());
             } else if (!results.isEmpty() && alternative.failures() == 0) {
                 met.add(alternative.index());
@@ -70,7 +78,7 @@ final class Thresholds {
         String holds = isPrefix ? "holds up to " + axis.words(last) : "holds with " + axis.words(met);
         String beyond = missed.stream()
                 .limit(isPrefix ? 1 : missed.size())
-                .map(axis.values()::get)
+                .map(index -> axis.values().get(index) + shares.getOrDefault(index, ""))
                 .collect(joining(" or ", " (not with ", ")"));
         return Optional.of(holds + (missed.isEmpty() ? "" : beyond));
     }

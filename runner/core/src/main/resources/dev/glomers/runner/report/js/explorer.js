@@ -44,7 +44,9 @@ function viewOf(subject, chosen, dotsOf) {
   const limits = [...new Set(points.flatMap(point => point.limits))];
   points.forEach(point => { point.limits = point.limits.filter(limit => limit > 0 && limit <= FARTHEST_LIMIT * most); });
   const canBeLogarithmic = measured.length > 0 && least > 0;
-  const isLogarithmic = canBeLogarithmic && (chosen.has("scale") ? chosen.get("scale") === "log" : most / least > WIDEST_LINEAR);
+  // Over a linear axis of numbers, a logarithmic scale would make steady growth look as if it levelled off.
+  const isWide = by.numbers.length === 0 && most / least > WIDEST_LINEAR;
+  const isLogarithmic = canBeLogarithmic && (chosen.has("scale") ? chosen.get("scale") === "log" : isWide);
   const title = [metric.title + (isLogarithmic ? " (log)" : ""), ...pins.map(pin => pin.axis.labels[pin.index])].join(", ");
   const barEnds = points.map(point => point.mean + point.margin).filter(end => end > most && end <= 1.5 * most && metric.unit !== "fraction");
   const values = [...measured, ...barEnds, ...points.flatMap(point => point.limits)];

@@ -118,6 +118,29 @@ final class AnswerTest {
     }
 
     @Test
+    void severalMetricsNameTheDesignsThatNoOtherBeatsInAll() {
+        addLimited("gossip", "node-count=5", 8, 100);
+        addLimited("flood", "node-count=5", 16, 200);
+        addLimited("star", "node-count=5", 2, 300);
+        addLimited("epoch", "node-count=5", 1, 500);
+        addLimited("late", "node-count=5", 0.5, 900);
+        choice = new ReportChoice(List.of(Metric.MSGS_PER_OP.label(), Metric.STABLE_MAX.label()), "node");
+
+        assertSays("the best trade-offs are epoch, star and gossip, in the order");
+    }
+
+    @Test
+    void noiseNamesNoWorstFaultButGetsABound() {
+        add("raft", "nemesis=none", 10, 11, 12);
+        add("raft", "nemesis=kill", 14, 10, 13);
+        add("raft", "nemesis=pause", 11, 16, 12);
+        choose("nemesis", Metric.MSGS_PER_OP);
+
+        assertSays("did not get clearly worse under any fault (at worst 11 → 13");
+        assertSays("very likely not above");
+    }
+
+    @Test
     void aTimeOverTheLatencyGetsItsSlopeAndTheLastValueWithinItsLimit() {
         for (int latency : List.of(0, 50, 100, 200)) {
             addLimited("star", "latency=" + latency, 1, 2 * latency);
