@@ -246,6 +246,15 @@ final class ProgramFatesIT {
     }
 
     @Test
+    void theDemosAreNoSolutionsEvenIfTheSolverWorksInMaelstromsDirectory() throws IOException {
+        write("demo/ruby/echo_full.rb", "");
+        write("demo/python/counter.py", node(COUNTER, REFUSES, new Defect("", "undefined_name")));
+
+        assertEquals(0, run(false).exitCode());
+        assertEquals(List.of("echo.py"), programs(Fate.TESTED));
+    }
+
+    @Test
     void aRaftNodeWithoutALeaderIsLeftOut() throws IOException {
         write("04-raft.py", node("'cas'", "continue", new Defect("cas", "reply = {'type': 'error', 'code': 11}")));
 

@@ -1,6 +1,5 @@
 package dev.glomers.runner.cli.selection;
 
-import java.util.ArrayList;
 import dev.glomers.bench.process.os.DryRun;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.archive.CellStatus;
@@ -22,6 +21,7 @@ import dev.glomers.runner.support.DisplayWidth;
 import dev.glomers.runner.support.UserError;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -87,7 +87,9 @@ public record NodeDirectory(String text, Path directory, Candidates candidates, 
     private void requireNodes() {
         if (candidates.possibleNodes().isEmpty()) {
             UnusableNodeException none = NoNode.inDirectory(directory);
-            List<String> details = new ArrayList<>(List.of("You can also give each challenge its command, as in --node \"1=tsx echo.ts\" --node 3=./broadcast.sh."));
+            List<String> details = new ArrayList<>(
+                    List.of(
+                            "You can also give each challenge its command, as in --node \"1=tsx echo.ts\" --node 3=./broadcast.sh."));
             details.addAll(remarks(candidates.all()));
             throw error(none.found() + "; " + none.fix(), details);
         }
@@ -135,9 +137,11 @@ public record NodeDirectory(String text, Path directory, Candidates candidates, 
             return Optional.empty();
         }
         return candidates.all().stream()
-                .filter(program -> program.canStart() && choice.findingOf(program).fate() == Fate.BROKEN)
+                .filter(program ->
+                        program.canStart() && choice.findingOf(program).fate() == Fate.BROKEN)
                 .findFirst()
-                .map(program -> "If an argument selects the workload, pass it as in --node \"3=" + command(program) + " broadcast\".");
+                .map(program -> "If an argument selects the workload, pass it as in --node \"3=" + command(program)
+                        + " broadcast\".");
     }
 
     private static String command(Candidate program) {

@@ -41,7 +41,8 @@ final class Behaviour {
             "{\"type\": \"add\", \"delta\": 1}",
             "kafka",
             "{\"type\": \"send\", \"key\": \"1\", \"msg\": 1}",
-"lin-kv", "{\"type\": \"cas\", \"key\": 1, \"from\": 1, \"to\": 2}",
+            "lin-kv",
+            "{\"type\": \"cas\", \"key\": 1, \"from\": 1, \"to\": 2}",
             REGISTERS,
             "{\"type\": \"txn\", \"txn\": [[\"w\", 1, 1]]}");
 
@@ -194,7 +195,8 @@ final class Behaviour {
             return false;
         }
         // The reads of lin-kv accept any value, so they show nothing.
-boolean hasRead = !workload.equals("lin-kv") && !Collections.disjoint(requests(history, OpType.OK), List.of("read", "poll"));
+        boolean hasRead = !workload.equals("lin-kv")
+                && !Collections.disjoint(requests(history, OpType.OK), List.of("read", "poll"));
         if (!hasRead && !standsOut(reactionTo(request))) {
             return false;
         }

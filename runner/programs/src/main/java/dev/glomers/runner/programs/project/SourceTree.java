@@ -33,14 +33,15 @@ public final class SourceTree {
             "zig-cache",
             "node-logs");
 
-    /** Files that mark a directory as a virtual environment, as an archived run, or as a copy of Maelstrom with its demos. */
+    /** Files that mark a directory as a virtual environment, as an archived run, or as a copy of Maelstrom or of its demos. */
     private static final List<String> SKIPPED_MARKS = List.of(
             "pyvenv.cfg",
             "conda-meta",
             "cells.csv",
             "lib/maelstrom.jar",
             "src/maelstrom/core.clj",
-            "demo/ruby/echo.rb");
+            "demo/ruby/echo.rb",
+            "ruby/echo_full.rb");
 
     private SourceTree() {}
 
