@@ -16,7 +16,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
- * results.edn of the bench has the keys of Maelstrom's, with the same kinds of values, and only {@code :bench} more.
+ * results.edn of the bench has the keys of Maelstrom's, with the same kinds of values, and only {@code :bench} more,
+ * and the counts of faults that our patch also gives Maelstrom.
  */
 class FormIT {
     private static final int SEEDS = 5;
@@ -62,7 +63,7 @@ class FormIT {
             Outcome.Judged judged = (Outcome.Judged) outcome;
             forms.addAll(Form.of(Edn.read(Edn.pretty(judged.verdict().toEdn()))));
         });
-        forms.removeIf(line -> line.startsWith(":bench "));
+        forms.removeIf(line -> line.startsWith(":bench ") || line.startsWith(":net :faults "));
         return forms;
     }
 }

@@ -3,6 +3,7 @@ package dev.glomers.bench.programs;
 import dev.glomers.bench.nemesis.FaultTiming;
 import dev.glomers.bench.nodes.ShippedNodes;
 import dev.glomers.bench.sim.Latency;
+import dev.glomers.bench.simulation.SeedSeries;
 import dev.glomers.bench.simulation.Simulation;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -17,13 +18,17 @@ class FoundByHuntsIT {
 
     @Test
     void whatIsLostJustBeforeAllBecomesQuietIsSentAgain() {
-        underFaults("g-counter")
-                .nodes(2)
-                .timeLimit(Duration.ofSeconds(3))
-                .nemesisInterval(Duration.ofMillis(700))
-                .seed(128)
-                .run()
-                .assertValid();
+        // One of the six faults meets no message with this seed, which a series accepts.
+        SeedSeries series = new SeedSeries();
+        try (series) {
+            underFaults("g-counter")
+                    .nodes(2)
+                    .timeLimit(Duration.ofSeconds(3))
+                    .nemesisInterval(Duration.ofMillis(700))
+                    .seed(128)
+                    .run()
+                    .assertValid();
+        }
     }
 
     /** A node that wakes up tells what is new after a gap, and the hub rests again before it can know of the gap. */

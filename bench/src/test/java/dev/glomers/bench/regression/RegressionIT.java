@@ -140,7 +140,18 @@ final class RegressionIT {
 
     @Test
     void aScenarioThatNoLongerPlaysPassesOnlyWithAWarning() throws IOException {
-        assertDecided(true, "line 3", decide(PARTITION, slowSet(3, Duration.ofSeconds(7))));
+        Supplier<Protocol> silent = slowSet(3, Duration.ofSeconds(7));
+        Supplier<Protocol> withHeartbeats = () -> node -> {
+            silent.get().start(node);
+            node.on("heartbeat", message -> {});
+            node.every(
+                    Duration.ofMillis(100),
+                    () -> node.peers().forEach(peer -> node.send(peer, Json.body("heartbeat"))));
+        };
+
+        assertDecided(true, "line 3", decide(PARTITION, withHeartbeats));
+        // A partition that drops nothing cannot explain the refusal.
+        assertDecided(false, "line 3", decide(PARTITION, silent));
     }
 
     @Test

@@ -19,8 +19,10 @@ import dev.glomers.bench.session.Status;
 import dev.glomers.bench.workload.WorkloadFactory;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.text.Warning;
+import dev.glomers.wire.Json;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -78,6 +80,9 @@ final class TestRunnerIT {
         int[] starts = {0};
         Launch silent = new Launch.InThisJvm(List.of(), () -> node -> {
             starts[0]++;
+            // Only a partition that drops messages excuses the missing responses.
+            node.every(Duration.ofMillis(10), () -> node.peers().forEach(peer -> node.send(peer, Json.body("noise"))));
+            node.on("noise", message -> {});
             node.on("echo", request -> {});
         });
         TestPlan plan = TestPlan.builder(WorkloadFactory.find("echo").orElseThrow())
