@@ -55,7 +55,9 @@ public enum Metric {
     INFO_FRACTION("info-fraction", "share of indeterminate operations", Unit.FRACTION, true, Use.KEY, ""),
     FAULT_TIME("fault-time", "time under faults", Unit.MILLIS, true, Use.DATA, ""),
     FAULT_MESSAGES("fault-messages", "messages that faults hit", Unit.COUNT, true, Use.DATA, ""),
-    FAULT_REQUESTS("fault-requests", "requests that met a paused or dead node", Unit.COUNT, true, Use.DATA, "");
+    FAULT_REQUESTS("fault-requests", "requests that met a paused or dead node", Unit.COUNT, true, Use.DATA, ""),
+    READ_P50("read-latency.p50", "median latency of reads", Unit.MILLIS, true, Use.DATA, ""),
+    WRITE_P50("write-latency.p50", "median latency of writes", Unit.MILLIS, true, Use.DATA, "");
 
     public enum Unit {
         COUNT,

@@ -3,13 +3,16 @@ package dev.glomers.runner.archive.results;
 import dev.glomers.bench.nemesis.FaultEffect;
 import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.result.TestResult;
+import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.ResultMap;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Ratio;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.picture.Operation;
 import dev.glomers.checkers.picture.Scene;
 import dev.glomers.checkers.text.UnitFormat;
+import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.Metric;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -28,6 +31,7 @@ final class MetricsReader {
     private static final Map<Double, Metric> STABLE_QUANTILES =
             Map.of(0.5, Metric.STABLE_P50, 0.95, Metric.STABLE_P95, 0.99, Metric.STABLE_P99, 1.0, Metric.STABLE_MAX);
 
+    private static final List<String> READS_OF_MAELSTROM = List.of("read", "poll");
     private static final Quantile NEAREST_RANK = Quantile.withDefaults().with(Quantile.EstimationMethod.HF1);
 
     private final Map<Metric, Double> metrics = new EnumMap<>(Metric.class);
@@ -118,6 +122,9 @@ final class MetricsReader {
             put(Metric.RECOVERS_MAJORITY, recovery.majority());
         });
         addService(scene);
+        if (Workloads.names().contains(scene.name())) {
+            addReadsAndWrites(scene);
+        }
         double[] latencies = history.clientOps()
                 .filter(op -> op.type() == OpType.OK)
                 .flatMap(ok -> history.invocation(ok).map(asked -> ok.timeNanos() - asked.timeNanos()).stream())
@@ -129,6 +136,22 @@ final class MetricsReader {
             metrics.put(Metric.OP_P95, measurements[1]);
             metrics.put(Metric.OP_P99, measurements[2]);
             metrics.put(Metric.OP_MAX, measurements[3]);
+        }
+    }
+
+    private void addReadsAndWrites(Scene scene) {
+        Map<Metric, List<Operation>> byKind = CellGroup.by(
+                scene.requests().stream()
+                        .filter(request -> request.type() == OpType.OK)
+                        .toList(),
+                request -> READS_OF_MAELSTROM.contains(request.invocation().f()) ? Metric.READ_P50 : Metric.WRITE_P50);
+        if (byKind.containsKey(Metric.READ_P50)) {
+            byKind.forEach((metric, requests) -> {
+                double[] latencies = requests.stream()
+                        .mapToDouble(request -> UnitFormat.millisOf(request.latencyNanos()))
+                        .toArray();
+                metrics.put(metric, NEAREST_RANK.evaluate(latencies, 0.5));
+            });
         }
     }
 
