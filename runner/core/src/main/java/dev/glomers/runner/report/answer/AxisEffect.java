@@ -19,6 +19,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.DoubleUnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Says what an axis does to a metric: how the metric grows along numbers, or which other value hurts it most. */
@@ -26,7 +28,7 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
     /** With more contests, the sentence names only the extremes. */
     private static final int MAX_CLAUSES = 4;
 
-    /** A curve has no slope if it leaves the straight line by more than this share of its whole change. */
+    /** Means have no single rate if they leave its curve by more than this share of their whole change. */
     private static final double MAX_BEND = 0.15;
 
     /** The change in one contest from its first value to its last number, or to its worst value. */
@@ -168,7 +170,7 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
                                 ? known.interval().high()
                                 : known.interval().low()))
                 .filter(extreme -> extreme > 0 && (metric.unit() != Metric.Unit.FRACTION || extreme < 1))
-                .map(extreme -> ", and very likely not " + (change.isRise() ? "above " : "below ")
+                .map(extreme -> ", and the true mean is very likely not " + (change.isRise() ? "above " : "below ")
                         + Numbers.mean(metric, extreme))
                 .orElse("");
     }
@@ -255,19 +257,39 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
         double to = axis.numbers().get(change.to().index());
         if (to > from && axis.name().equals(TestOption.LATENCY.label()) && metric.unit() == Metric.Unit.MILLIS) {
             double slope = (judged.after() - judged.before()) / (to - from);
-            boolean isStraight = change.contest().measured(metric).stream()
-                    .mapToDouble(it -> it.mean(metric)
-                            - judged.before()
-                            - slope * (axis.numbers().get(it.index()) - from))
-                    .allMatch(error -> Math.abs(error) <= MAX_BEND * Math.abs(slope) * (to - from));
-            return isStraight
+            return follows(change, number -> judged.before() + slope * (number - from))
                     ? ", " + UnitFormat.threeDigits(Math.abs(slope)) + " ms per ms on average"
-                    : ", not linearly";
+                    : largestStep(change);
         }
         double doublings = StrictMath.log(to / from) / StrictMath.log(2);
-        return from > 0 && doublings > 1 && judged.hasRatio()
-                ? ", " + Numbers.factor(StrictMath.pow(judged.ratio(), 1 / doublings)) + " per doubling"
-                : "";
+        if (from <= 0 || doublings <= 1 || !judged.hasRatio()) {
+            return "";
+        }
+        double exponent = StrictMath.log(judged.ratio()) / StrictMath.log(to / from);
+        return follows(change, number -> judged.before() * StrictMath.pow(number / from, exponent))
+                ? ", " + Numbers.factor(StrictMath.pow(2, exponent)) + " per doubling"
+                : largestStep(change);
+    }
+
+    /** Whether all means lie near this curve, so that its rate describes them. */
+    private boolean follows(Change change, DoubleUnaryOperator curve) {
+        double tolerance =
+                MAX_BEND * Math.abs(change.judged().after() - change.judged().before());
+        return change.contest().measured(metric).stream()
+                .allMatch(it -> Math.abs(it.mean(metric)
+                                - curve.applyAsDouble(axis.numbers().get(it.index())))
+                        <= tolerance);
+    }
+
+    private String largestStep(Change change) {
+        List<Alternative> means = change.contest().measured(metric);
+        int end = IntStream.range(1, means.size())
+                .boxed()
+                .max(comparingDouble(i ->
+                        Math.abs(means.get(i).mean(metric) - means.get(i - 1).mean(metric))))
+                .orElseThrow();
+        return ", unevenly, with the largest step from "
+                + range(means.get(end - 1).index(), means.get(end).index());
     }
 
     /** The two ends alone would hide a value between them that is clearly above or below both. */

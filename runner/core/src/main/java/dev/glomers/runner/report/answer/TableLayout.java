@@ -126,16 +126,17 @@ record TableLayout(CaseAnswer answer) {
             notes.add("The cases also differ in "
                     + Enumeration.and(answer.summary().confounders()) + ".");
         }
+        boolean waitsInLine =
+                Axes.value(answer.cells().get(0), TestOption.OVERTAKING.label()).equals("false");
         if (hasMeanBelow(1, Metric.STABLE_P50, Metric.STABLE_P95, Metric.STABLE_P99, Metric.STABLE_MAX)) {
-            notes.add(
-                    "Stable latency is a lower bound, here below one hop. To tighten it, raise rate and turn on overtaking.");
+            notes.add("Stable latency is a lower bound, here below one hop. To tighten it, raise rate"
+                    + (waitsInLine ? " and turn on overtaking." : "."));
         }
         if (answer.summary().metrics().contains(Metric.OK_FRACTION)
                 && Sample.meanOf(answer.cells(), Metric.FAIL_COUNT).orElse(0.0) > 0) {
             notes.add("A refused request, such as a cas that finds another value, is no success.");
         }
-        if (Axes.value(answer.cells().get(0), TestOption.OVERTAKING.label()).equals("false")
-                && hasMeanBelow(HELD_LATENCIES, Metric.OP_P50, Metric.OP_P95, Metric.OP_P99, Metric.OP_MAX)) {
+        if (waitsInLine && hasMeanBelow(HELD_LATENCIES, Metric.OP_P50, Metric.OP_P95, Metric.OP_P99, Metric.OP_MAX)) {
             notes.add("Operation latency includes waits behind other messages, unless overtaking is on.");
         }
         return String.join(" ", notes);

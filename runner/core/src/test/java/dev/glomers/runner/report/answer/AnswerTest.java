@@ -130,6 +130,16 @@ final class AnswerTest {
     }
 
     @Test
+    void aCurveWithAKneeGetsNoFactorPerDoubling() {
+        addSteady("tree", "node-count=2", 40);
+        addSteady("tree", "node-count=4", 40);
+        addSteady("tree", "node-count=8", 10);
+        choose("node-count", Metric.MSGS_PER_OP);
+
+        assertSays("(40 → 10, unevenly, with the largest step from 4 to 8 nodes)");
+    }
+
+    @Test
     void noiseNamesNoWorstFaultButGetsABound() {
         add("raft", "nemesis=none", 10, 11, 12);
         add("raft", "nemesis=kill", 14, 10, 13);
@@ -157,7 +167,7 @@ final class AnswerTest {
     void aBentCurveGetsNoSlope() {
         List.of(10, 50, 100).forEach(latency -> addLimited("star", "latency=" + latency, 1, latency == 100 ? 90 : 0));
         choose("latency", Metric.STABLE_MAX);
-        assertSays("(0 → 90 ms, not linearly)");
+        assertSays("(0 → 90 ms, unevenly, with the largest step from ");
     }
 
     @Test
