@@ -49,6 +49,14 @@ cases:
     expectations: {lost-count: "= 0"}
     report: {metrics: [stable-latency.p95], by: strategy}
 
+  # Maelstrom's own random partitions, which are all the faults that it has without our patch.
+  - name: random-partitions
+    workload: broadcast
+    node: {program: broadcast, args: {strategy: gossip}}
+    options: {nemesis-timing: clock}
+    matrix: {node-count: [5], latency: [100], nemesis: [partition]}
+    expectations: {lost-count: "= 0"}
+
   # Maelstrom gives each key of lin-kv two clients per node. So 3 and 7 nodes have 5 and 2 keys at a time, and
   # 7 nodes use 28 of the clients.
   - name: lin-kv

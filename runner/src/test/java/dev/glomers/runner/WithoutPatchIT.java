@@ -125,16 +125,23 @@ final class WithoutPatchIT {
 
     @Test
     void verifyRunsOnMaelstromWhatItCanAndTheRestOnlyOnTheSimulator() throws Exception {
-        verify("faults-ids,*nemesis=partition*repeat=1*");
+        verify("faults-ids,*nemesis=*one*repeat=1*");
 
-        assertEquals(List.of("embedded partition", "embedded partition-one-way", "local partition"), tests());
+        assertEquals(List.of("embedded none", "embedded partition-one-way", "local none"), tests());
         String summary = Files.readString(folder.resolve("summary"));
         assertTrue(summary.contains(PROBLEM), summary);
         assertTrue(
                 summary.contains(
-                        "Skipped 1 of 2 tests, because maelstrom 0.2.4 does not support nemesis=partition-one-way."),
+                        "Skipped 1 of 2 tests, because maelstrom 0.2.4 does not support nemesis=partition-one-way, nemesis-timing=regular."),
                 summary);
         assertTrue(summary.strip().endsWith("/comparison-engines.html"), summary);
+    }
+
+    @Test
+    void theMatrixHasPartitionsThatNeedNoPatch() throws Exception {
+        verify("random-partitions,*repeat=1*");
+
+        assertEquals(List.of("embedded partition", "local partition"), tests());
     }
 
     @Test

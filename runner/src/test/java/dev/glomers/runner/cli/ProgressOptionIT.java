@@ -100,7 +100,8 @@ final class ProgressOptionIT {
         assertEquals("run-ended", names.get(names.size() - 1));
         assertEquals(2, names.stream().filter("cell-began"::equals).count());
         assertEquals(2, names.stream().filter("cell-ended"::equals).count());
-        assertEquals(1, names.stream().filter("try-failed"::equals).count(), said.out());
+        // A crash of a node is a result, which no retry replaces.
+        assertEquals(0, names.stream().filter("try-failed"::equals).count(), said.out());
         assertEquals(runDir().toString(), events.get(0).get("folder").asString());
         JsonNode dead = events.stream()
                 .filter(event -> event.get("event").asString().equals("cell-ended")
@@ -108,7 +109,7 @@ final class ProgressOptionIT {
                 .findFirst()
                 .orElseThrow();
         assertEquals("crashed", dead.get("status").asString());
-        assertEquals(2, dead.get("tries").asInt());
+        assertEquals(1, dead.get("tries").asInt());
         assertEquals(console().toString(), dead.get("read").asString());
         assertEquals("", said.err());
     }

@@ -18,7 +18,6 @@ import dev.glomers.runner.archive.SampleRuns;
 import dev.glomers.runner.archive.Schemas;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.engine.Engine;
-import dev.glomers.runner.engine.HarnessOutcome;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Expectation;
 import dev.glomers.runner.experiment.Limit;
@@ -60,18 +59,12 @@ final class DisturbedCellIT {
 
     /** Makes so many ops in its first try, while the machine is busy, and 2,000 afterwards. */
     private Engine engine(int disturbedOps, String verdict) {
-        return engine(disturbedOps, verdict, false);
-    }
-
-    private Engine engine(int disturbedOps, String verdict, boolean crashesAfterwards) {
         long start = System.nanoTime();
         return new FakeEngine(false, (task, attempt, store) -> {
                     Files.writeString(attempt.console(), "");
                     busy.set(tries.incrementAndGet() == 1);
                     if (busy.get()) {
                         Thread.sleep(DISTURBED_MILLIS);
-                    } else if (crashesAfterwards) {
-                        return new HarnessOutcome.Ended(255, Optional.of(store));
                     }
                     int ops = busy.get() ? disturbedOps : 2000;
                     return FakeEngine.ended(
@@ -148,33 +141,11 @@ final class DisturbedCellIT {
     }
 
     @Test
-    void itIsTriedAgainIfThatIsWanted() throws IOException {
+    void aMissedLimitIsNotReplacedByALuckierTry() throws IOException {
         CellRecord cell = run(engine(1207, "true"), new RunOptions().withRetries(2, Duration.ZERO));
 
-        assertEquals(Grade.MET, cell.grade());
-        assertEquals(2, cell.tries());
-        assertEquals(2, tries.get());
-        Path first = Archive.cellFolder(run, "a").resolve("tries/1/cell.json");
-        assertTrue(Files.readString(first).contains("\"grade\" : \"disturbed\""));
-    }
-
-    @Test
-    void aCrashDoesNotReplaceADisturbedVerdictAndTheLogSaysWhyItWasTriedAgain() throws IOException {
-        CellRecord cell = run(engine(1207, "true", true), new RunOptions().withRetries(2, Duration.ZERO));
-
-        assertEquals(CellStatus.VALID, cell.status());
         assertEquals(Grade.DISTURBED, cell.grade());
-        assertEquals(1207, figure(cell, Metric.OPS));
-        assertEquals(3, cell.tries());
-        Path folder = Archive.cellFolder(run, "a");
-        assertTrue(Files.exists(folder.resolve("results.edn")));
-        assertTrue(Files.readString(folder.resolve("tries/1/cell.json")).contains("\"grade\" : \"disturbed\""));
-        assertTrue(Files.readString(folder.resolve("tries/3/cell.json")).contains("\"status\" : \"crashed\""));
-        String log = Files.readString(run.resolve("run.log"));
-        assertTrue(
-                log.matches(
-                        "(?s).* try 1 was disturbed: a: valid, .*; other programs used \\d+\\.\\d of \\d+ cores\n.*"),
-                log);
+        assertEquals(1, tries.get());
     }
 
     @Test

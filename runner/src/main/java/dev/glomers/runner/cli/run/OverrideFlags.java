@@ -80,7 +80,7 @@ record OverrideFlags(OptionOverrides overrides, boolean isQuick) {
         // The user's program may not be built yet, and the options do not depend on it.
         Cell ready = cell.node() instanceof NodeSpec.Services || cell.node() instanceof NodeSpec.Program
                 ? cell
-                : cell.with(new NodeSpec.Command(Path.of("/bin/sh"), List.of()));
+                : cell.with(new NodeSpec.Command(Path.of("/usr/bin/env"), List.of()));
         try {
             var unused = ready.test(0);
         } catch (InvalidTestException e) {
