@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -99,6 +100,23 @@ final class ExplorerIT {
         URI address = URI.create(browser.address());
         browser.open(URI.create("data:,"), 1280).open(address, 1280);
         assertEquals(List.of("100 ± 0", "200 ± 250 2 ×?"), firstColumn());
+    }
+
+    @Test
+    void aSecondMetricPlacesTheConfigurationsByItsMeans() {
+        browser.open(report, 1280);
+        choose("metric", "stable-latency.max");
+        choose("by", "node-count");
+        choose("panels", "");
+        choose("against", "msgs-per-op");
+
+        // The first dots of the configurations with 5, 10, 10 and 20 messages.
+        List<Integer> x = Stream.of(0, 3, 6, 9)
+                .map(dot -> browser.all(".explorer svg a").get(dot).getRect().getX())
+                .toList();
+        assertTrue(x.get(1) > x.get(0) + 20, x::toString);
+        assertEquals(x.get(1), x.get(2), 2);
+        assertEquals(2.0 * (x.get(1) - x.get(0)), x.get(3) - x.get(2), 4);
     }
 
     @Test

@@ -30,13 +30,14 @@ function rolesOf(subject, chosen) {
 function viewOf(subject, chosen, dotsOf) {
   const metric = subject.metrics.find(each => each.name === chosen.get("metric")) ?? subject.metrics[0];
   const {by, lines, panels, pins} = rolesOf(subject, chosen);
+  const against = subject.metrics.find(each => each !== metric && each.name === chosen.get("against"));
   const on = (axis, point) => axis ? subject.points[point][subject.axes.indexOf(axis)] : 0;
   const points = [...subject.points.keys()]
     .filter(point => pins.every(pin => on(pin.axis, point) === pin.index))
     .map(point => ({
       step: on(by, point), line: on(lines, point), panel: on(panels, point),
       mean: metric.means[point], margin: metric.margins[point], limits: metric.limits[point] ?? [],
-      change: metric.changes[by.name]?.[point] ?? " ", dots: dotsOf(subject, point, metric),
+      across: against?.means[point] ?? null, change: metric.changes[by.name]?.[point] ?? " ", dots: dotsOf(subject, point, metric),
     }))
     .sort((one, other) => one.panel - other.panel || one.line - other.line || one.step - other.step);
   const measured = points.flatMap(point => point.dots.map(dot => dot.value));
@@ -50,7 +51,7 @@ function viewOf(subject, chosen, dotsOf) {
   const title = [metric.title + (isLogarithmic ? " (log)" : ""), ...pins.map(pin => pin.axis.labels[pin.index])].join(", ");
   const barEnds = points.map(point => point.mean + point.margin).filter(end => end > most && end <= 1.5 * most && metric.unit !== "fraction");
   const values = [...measured, ...barEnds, ...points.flatMap(point => point.limits)];
-  return {subject, metric, by, lines, panels, pins, points, values, limits, title, canBeLogarithmic, isLogarithmic};
+  return {subject, metric, against, by, lines, panels, pins, points, values, limits, title, canBeLogarithmic, isLogarithmic};
 }
 
 function menusOf(subjects, view, choose) {
@@ -60,6 +61,7 @@ function menusOf(subjects, view, choose) {
     return options.length > 1 ? [made] : [];
   };
   const plain = names => names.map(name => [name, name]);
+  const otherMetrics = view.subject.metrics.filter(metric => metric !== view.metric).map(metric => metric.name);
   const axes = (...taken) => plain(view.subject.axes.filter(axis => axis.labels.length > 1 && !taken.includes(axis)).map(axis => axis.name));
   return [
     ...menu("case", "case", plain(subjects.map(subject => subject.name)), view.subject.name),
@@ -68,6 +70,7 @@ function menusOf(subjects, view, choose) {
     ...menu("lines", "lines", [["", "none"], ...axes(view.by)], view.lines?.name ?? ""),
     ...menu("panels", "panels", [["", "none"], ...axes(view.by, view.lines)], view.panels?.name ?? ""),
     ...view.pins.flatMap(({axis, index}) => menu(axis.name, `at.${axis.name}`, plain(axis.labels), axis.labels[index])),
+    ...menu("against", "against", [["", "none"], ...plain(otherMetrics)], view.against?.name ?? ""),
     ...menu("scale", "scale", plain(view.canBeLogarithmic ? ["linear", "log"] : []), view.isLogarithmic ? "log" : "linear"),
   ];
 }

@@ -45,7 +45,7 @@ function drawTicks(panel, texts, y, width) {
   let free = 0;
   for (const [x, text] of texts) {
     const half = text.length * (PLOT.letter + 0.7) / 2, centre = Math.max(half, Math.min(x, width - half));
-    if (centre - half < free) continue;
+    if (text === "" || centre - half < free) continue;
     panel.append(caption("quiet", centre, y, text, "middle"));
     free = centre + half + 6;
   }
@@ -64,6 +64,22 @@ function frameOfNumbers(panel, {by, lines}, scale, width) {
   panel.append(caption("quiet", (left + right) / 2, bottom + 2 * PLOT.textLine, by.title, "middle"));
   const dodge = line => lines && lines.labels.length <= LINE_COLOURS.length ? 4 * line - 2 * (lines.labels.length - 1) : 0;
   return {height: bottom + 2.5 * PLOT.textLine, place: (step, line, value, shift = 0) => [x(step) + dodge(line) + shift, y(value)]};
+}
+
+/** The same for a trade-off: each configuration stands at its mean of a second metric, and has its name beside it. */
+function frameOfMetric(panel, view, scale, width, points) {
+  const {ticks} = valueScale(view.points.map(point => point.across ?? 0), false);
+  // The axis has the ticks, and between them an unlabelled step for each configuration.
+  const numbers = [...ticks.slice(0, -1), ...points.map(point => point.across), ticks.at(-1)];
+  const values = [...ticks.slice(0, -1).map(tick => shown(tick)), ...points.map(() => ""), shown(ticks.at(-1))];
+  const frame = frameOfNumbers(panel, {by: {numbers, values, title: `mean ${view.against.title}`}}, scale, width);
+  const stepOf = (step, line) => ticks.length - 1 + points.findIndex(point => point.step === step && point.line === line);
+  const place = (step, line, value, shift) => frame.place(stepOf(step, line), line, value, shift);
+  for (const point of points) {
+    const [x, y] = place(point.step, point.line, point.mean), isLeft = x < 0.7 * width;
+    panel.append(caption("", x + (isLeft ? 10 : -10), y + 4, clipped(view.by.labels[point.step], 0.3 * width), isLeft ? "start" : "end"));
+  }
+  return {height: frame.height, place};
 }
 
 /** The same for values without an order, which get a row each. */
@@ -129,13 +145,14 @@ function plot(view, width) {
   const scale = valueScale(view.values, view.isLogarithmic);
   const titles = view.panels?.labels ?? [""];
   const columns = Math.max(1, Math.min(titles.length, Math.floor(width / PLOT.minPanel)));
-  const isOrdered = view.by.numbers.length > 0;
+  const isOrdered = view.by.numbers.length > 0 && !view.against;
+  const frameOf = view.against ? frameOfMetric : isOrdered ? frameOfNumbers : frameOfRows;
   const top = drawLegend(svg, view, width);
   let height = top;
   titles.forEach((title, index) => {
     const panel = shape("g", {class: "facet"}, caption("", width / columns / 2, 14, title, "middle"));
-    const frame = (isOrdered ? frameOfNumbers : frameOfRows)(panel, view, scale, width / columns);
-    const points = view.points.filter(point => point.panel === index);
+    const points = view.points.filter(point => point.panel === index && (!view.against || point.across !== null && point.mean !== null));
+    const frame = frameOf(panel, view, scale, width / columns, points);
     points.forEach((point, place) => {
       const previous = isOrdered && points[place - 1]?.line === point.line ? points[place - 1] : null;
       drawPoint(panel, point, previous, frame.place, scale);
