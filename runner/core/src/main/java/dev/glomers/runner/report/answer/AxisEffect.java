@@ -165,13 +165,11 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
     private String bound(MetricChange change) {
         return change.uncertainty()
                 .filter(known -> change.isOpen() && known.estimate().isPresent())
-                .map(known -> change.before()
-                        + (change.isRise()
-                                ? known.interval().high()
-                                : known.interval().low()))
-                .filter(extreme -> extreme > 0 && (metric.unit() != Metric.Unit.FRACTION || extreme < 1))
-                .map(extreme -> ", and the true mean is very likely not " + (change.isRise() ? "above " : "below ")
-                        + Numbers.mean(metric, extreme))
+                .map(known -> change.isRise()
+                        ? known.interval().high()
+                        : -known.interval().low())
+                .filter(size -> size > 0 && (change.isRise() || size < change.before()))
+                .map(size -> ", and the true means very likely differ by less than " + Numbers.mean(metric, size))
                 .orElse("");
     }
 

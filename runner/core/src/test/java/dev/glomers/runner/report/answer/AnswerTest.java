@@ -147,7 +147,7 @@ final class AnswerTest {
         choose("nemesis", Metric.MSGS_PER_OP);
 
         assertSays("did not get clearly worse under any fault (at worst 11 → 13");
-        assertSays("very likely not above");
+        assertSays("very likely differ by less than");
     }
 
     @Test
