@@ -55,7 +55,9 @@ final class WithoutPatchIT {
               if [[ $1 == --bin ]]; then shift; else words+=("$1"); fi
               shift
             done
-            exec "$PROJECT/bench/bin/bench" "${words[@]}" --program unique-ids
+            program=unique-ids
+            [[ ${words[*]} != *broadcast* ]] || program='broadcast --strategy gossip'
+            exec "$PROJECT/bench/bin/bench" "${words[@]}" --program "$program"
             """;
 
     @TempDir

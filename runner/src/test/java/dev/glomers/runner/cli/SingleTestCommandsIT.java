@@ -227,7 +227,7 @@ final class SingleTestCommandsIT {
                 "test echo --no-such-flag | --no-such-flag",
                 "test echo | echo",
                 "test ecoh --program echo | ecoh",
-                "test echo --bin /bin/cat | --bin",
+                "test echo --binary /bin/cat | --binary",
                 "test echo --program ecoh | --program",
                 "test echo --program echo surplus | surplus",
                 "test echo --program echo --nemesis partion | --nemesis",

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The built-in matrices draw no conclusion about partitions from only some of their shapes. */
+/** The built-in experiments that leave the shape to chance draw no conclusion about partitions from only some of their shapes. */
 final class BuiltInPartitionsIT {
     private static final Set<String> SHAPES = Set.of("one", "minority-third", "majority", "majorities-ring");
 
@@ -25,7 +25,7 @@ final class BuiltInPartitionsIT {
     private static final List<Long> RUN_SEEDS = List.of(0L, 7L);
 
     @ParameterizedTest
-    @ValueSource(strings = {"matrix", "broadcast", "counters", "kafka", "lin-kv", "txn-list-append"})
+    @ValueSource(strings = {"broadcast", "counters", "kafka", "lin-kv", "txn-list-append"})
     void eachCaseGetsEachShape(String experiment) {
         List<Cell> partitioned =
                 ExperimentArgument.read(Path.of("../experiments", experiment + ".yaml")).cells().stream()
