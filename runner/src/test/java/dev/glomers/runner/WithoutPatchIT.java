@@ -55,9 +55,9 @@ final class WithoutPatchIT {
               if [[ $1 == --bin ]]; then shift; else words+=("$1"); fi
               shift
             done
-            program=unique-ids
-            [[ ${words[*]} != *broadcast* ]] || program='broadcast --strategy gossip'
-            exec "$PROJECT/bench/bin/bench" "${words[@]}" --program "$program"
+            program=(unique-ids)
+            [[ ${words[*]} != *broadcast* ]] || program=(broadcast -- --strategy gossip)
+            exec "$PROJECT/bench/bin/bench" "${words[@]}" --program "${program[@]}"
             """;
 
     @TempDir
