@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.WebElement;
+import org.openqa.selenium.Keys;
 
 @NeedsChromium
 @Tag("long")
@@ -32,7 +32,7 @@ final class IndexInBrowserIT {
         try (ArchiveServer server = new ArchiveServer(archive, 0);
                 Browser browser = Browser.start()) {
             browser.open(ArchiveReport.write(archive), 390);
-            browser.all(".runs input").forEach(WebElement::click);
+            browser.all(".runs input").forEach(box -> box.sendKeys(Keys.SPACE));
             assertEquals(
                     List.of("glomers compare %s %s-2 --results '%s/' --output compare.html"
                             .formatted(OLDER, OLDER, archive.folder())),
@@ -40,7 +40,7 @@ final class IndexInBrowserIT {
             browser.picture("index-selected");
 
             browser.open(server.address(), 1280);
-            browser.all(".runs input").forEach(WebElement::click);
+            browser.all(".runs input").forEach(box -> box.sendKeys(Keys.SPACE));
             browser.the("#picked a").click();
             browser.await("the comparison", () -> browser.title().equals("broadcast: runs compared"));
             browser.the("details summary").click();
