@@ -62,7 +62,8 @@ final class AddSeedsIT {
                 print(json.dumps({"src": message["dest"], "dest": message["src"], "body": reply}), flush=True)
             """;
 
-    private static final String MORE_MESSAGES = "(?s).*✗ regression [^\n]*messages per operation[^\n]*in the matrix.*";
+    private static final String MORE_MESSAGES =
+            "(?s).*✗ regression [^\n]*messages per operation[^\n]*\\s+in the matrix.*";
 
     @TempDir
     private Path folder = Path.of("");

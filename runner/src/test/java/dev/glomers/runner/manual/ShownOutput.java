@@ -22,8 +22,9 @@ final class ShownOutput {
     private static final Pattern RACES =
             Pattern.compile(", races between threads|, with [\\d,]+ preemptions of threads");
 
-    /** Only a slow machine prints these lines. */
-    private static final Pattern PROGRESS = Pattern.compile("(?m)^Progress: .*\n");
+    /** Only a slow machine prints the first kind of line, and the early verdicts come in the order in which the tests end. */
+    private static final Pattern PROGRESS =
+            Pattern.compile("(?m)^(Progress: |  \\S+: (valid so far;|(valid|invalid|unknown|crashed) in \\d)).*\n");
 
     private ShownOutput() {}
 
