@@ -118,7 +118,13 @@ final class ExperimentOfPlanIT {
                 starts.write("start\\n")
             for line in sys.stdin:
                 message = json.loads(line)
+                if message["body"]["type"] == "vote":
+                    continue
                 is_init = message["body"]["type"] == "init"
+                # Only a partition that drops something can explain the refusals.
+                if not is_init:
+                    peer = "n1" if message["dest"] == "n0" else "n0"
+                    print(json.dumps({"src": message["dest"], "dest": peer, "body": {"type": "vote"}}))
                 body = {"type": "init_ok"} if is_init else {"type": "error", "code": 11, "text": "no leader"}
                 body["in_reply_to"] = message["body"]["msg_id"]
                 print(json.dumps({"src": message["dest"], "dest": message["src"], "body": body}), flush=True)
