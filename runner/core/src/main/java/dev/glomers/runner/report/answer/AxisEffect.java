@@ -31,6 +31,9 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
     /** Means have no single rate if they leave its curve by more than this share of their whole change. */
     private static final double MAX_BEND = 0.15;
 
+    /** A change or a bound beyond this factor reassures nobody, even if it may be chance. */
+    private static final double LARGE_FACTOR = 3;
+
     /** The change in one contest from its first value to its last number, or to its worst value. */
     private record Change(Contest contest, Alternative from, Alternative to, MetricChange judged) {}
 
@@ -168,7 +171,7 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
                 .map(known -> change.isRise()
                         ? known.interval().high()
                         : -known.interval().low())
-                .filter(size -> size > 0 && (change.isRise() || size < change.before()))
+                .filter(size -> size > 0 && size < (change.isRise() ? LARGE_FACTOR * change.after() : change.before()))
                 .map(size -> ", and the true means very likely differ by less than " + Numbers.mean(metric, size))
                 .orElse("");
     }
@@ -208,7 +211,10 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
                         && !change.to().changeFrom(other, metric, family).isClear())
                 .toList();
         String ratio = judged.hasRatio() ? ", " + judged.ratioText() : "";
+        boolean isLarge =
+                Math.max(judged.before(), judged.after()) > LARGE_FACTOR * Math.min(judged.before(), judged.after());
         if (!judged.isClear()
+                && !isLarge
                 && rankedBesideFirst(change.contest()).stream()
                         .noneMatch(other ->
                                 isClearHarm(change(change.contest(), other).judged()))) {

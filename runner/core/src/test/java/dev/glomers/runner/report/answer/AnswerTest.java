@@ -151,6 +151,16 @@ final class AnswerTest {
     }
 
     @Test
+    void aLargeChangeOfSingleTestsDoesNotSoundHarmless() {
+        add("raft", "nemesis=none", 10);
+        add("raft", "nemesis=kill", 340);
+        add("raft", "nemesis=pause", 11);
+        choose("nemesis", Metric.MSGS_PER_OP);
+
+        assertSays("may have risen most under kills (10 → 340");
+    }
+
+    @Test
     void aTimeOverTheLatencyGetsItsSlopeAndTheLastValueWithinItsLimit() {
         for (int latency : List.of(0, 50, 100, 200)) {
             addLimited("star", "latency=" + latency, 1, 2 * latency);
