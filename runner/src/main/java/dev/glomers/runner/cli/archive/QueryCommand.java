@@ -37,8 +37,8 @@ import tools.jackson.databind.node.ObjectNode;
                 Query all runs with SQL, or export them as one table.
 
                 Queries use the dialect of SQLite. The view `runs` has a row for each run of an experiment. The view
-                `cells` has a row for each test of a run. See
-                `glomers help runs` and `glomers help cells`.
+                `cells` has a row for each test of a run, and `faults` one for each fault of a test. See
+                `glomers help runs`, `glomers help cells` and `glomers help sql.faults`.
                 """, footer = """
                 glomers query "select strategy, round(avg(msgs_per_op), 2) as msgs from cells
                     where experiment = 'broadcast' and status = 'valid' group by strategy"
