@@ -60,7 +60,7 @@
     <jsoup.version>1.24.1</jsoup.version>
     <slf4j.version>2.0.20</slf4j.version>
     <picocli.version>4.7.7</picocli.version>
-    <jline.version>3.29.0</jline.version>
+    <jline.version>4.6.0</jline.version>
     <fressian.version>0.6.8</fressian.version>
     <httpcore5.version>5.4.4</httpcore5.version>
     <jspecify.version>1.0.1</jspecify.version>
