@@ -1,5 +1,6 @@
 package dev.glomers.bench.hunt.shrink;
 
+import dev.glomers.bench.explain.Timeouts;
 import dev.glomers.bench.explain.causes.MessageCauses;
 import dev.glomers.bench.picture.Spacetime;
 import dev.glomers.bench.plan.TestOption;
@@ -10,6 +11,8 @@ import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.scenario.Event;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.serial.PairEvents;
+import dev.glomers.checkers.StatsChecker;
+import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.serial.Pair;
 import dev.glomers.checkers.serial.RoundPlan;
 import dev.glomers.checkers.warning.UnsentValues;
@@ -54,6 +57,8 @@ public final class Shrinking {
 
     /** Whether the first run corrupts only a minority of the nodes. Correct nodes may fail if a majority is corrupt. */
     private final boolean corruptsMinority;
+
+    private final boolean isOnlyRefused;
     /** The functions of the ops before the run was shrunk, with their numbers of steps. */
     private final Set<List<Object>> forms = new LinkedHashSet<>();
 
@@ -99,6 +104,7 @@ public final class Shrinking {
         ScenarioRun first = new ScenarioRun(kind.isOfAnswers() ? plan.with(TestOption.AVAILABILITY, "") : plan, script);
         script.events().forEach(event -> forms.add(form(event)));
         this.corruptsMinority = DiskFaultShrinking.corruptsOnlyMinority(first);
+        this.isOnlyRefused = isOnlyRefused(kind, trial.result());
         this.smallest = new SmallestRun(
                 first,
                 trial,
@@ -111,6 +117,18 @@ public final class Shrinking {
         this.excerpt = new Excerpt(smallest);
         this.passes = new Passes(quietEnding, smallest);
         this.failsOnce = next -> criterion.once().isMetBy(kind, next::play);
+    }
+
+    /**
+     * Whether nothing is wrong but that the nodes refused all ops of some kind. No smaller test can show that, since a
+     * correct node refuses single ops too, such as a cas of a missing key, or a request before an election.
+     */
+    private static boolean isOnlyRefused(FailureKind kind, TestResult result) {
+        return kind.isOnlyMissingReplies()
+                && result.anomalies().stream()
+                        .filter(anomaly -> anomaly.kind().equals(StatsChecker.NEVER_SUCCEEDED))
+                        .flatMap(anomaly -> anomaly.ops().stream())
+                        .anyMatch(op -> op.type() == OpType.FAIL && !Timeouts.timedOut(op));
     }
 
     private static UncheckedIOException interrupted() {
@@ -184,6 +202,9 @@ public final class Shrinking {
 
     /** What the messages of the smallest run show. Neither a changed value nor those of a muted node can be followed. */
     List<String> explain(Spacetime picture) {
+        if (isOnlyRefused) {
+            return List.of("This test cannot be shrunk, because a correct node may refuse each op of a short one too.");
+        }
         boolean isTraceable = result().history().flatMap(UnsentValues::remark).isEmpty()
                 && result().evidence().muted().isEmpty();
         if (!isTraceable) {
@@ -214,6 +235,10 @@ public final class Shrinking {
     /** Shrinks the run until nothing more can be removed, or until it is stopped. */
     public ScenarioRun run() {
         ScenarioRun first = smallest();
+        if (isOnlyRefused) {
+            isComplete = true;
+            return first;
+        }
         if (first.plan().workload().sendsPairs()) {
             reducePairs(first);
             return smallest();

@@ -126,6 +126,23 @@ class ShrinkerIT {
     }
 
     @Test
+    void aTestInWhichEachRequestWasRefusedIsNotCutDownToOneRefusal() {
+        Simulation simulation = Simulation.of(
+                        "lin-kv",
+                        () -> node -> List.of("read", "write", "cas")
+                                .forEach(type -> node.on(type, request -> {
+                                    throw new RpcError(ErrorCode.TEMPORARILY_UNAVAILABLE, "no leader");
+                                })))
+                .nodes(1)
+                .clients(2);
+
+        ShrinkResult.Shrunk shrunk = shrink(simulation, Optional.empty(), 20);
+
+        assertEquals(shrunk.original().ops(), shrunk.smallest().ops());
+        assertTrue(shrunk.causes().get(0).startsWith("This test cannot be shrunk"), shrunk.causes()::toString);
+    }
+
+    @Test
     void theFirstLeaderTakesThePartOfTheNodeThatLedAtTheFailure() {
         Scenario scenario = failovers(7);
         Simulation simulation =
