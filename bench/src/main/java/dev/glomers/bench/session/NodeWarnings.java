@@ -219,9 +219,11 @@ final class NodeWarnings implements Consumer<Warning>, NodeProblem.Listener {
         long replies = late.values().stream().mapToLong(Lateness::replies).sum();
         long maxNanos =
                 late.values().stream().mapToLong(Lateness::maxNanos).max().orElseThrow();
+        String when = maxNanos == 0
+                ? "just as the client gave up"
+                : "up to " + Seconds.gap(maxNanos) + " after the client had given up";
         String sentence = NodeNames.subject(late.keySet()) + (late.size() == 1 ? " was" : " were") + " late: "
-                + Plural.of(replies, "response") + " came up to " + Seconds.gap(maxNanos)
-                + " after the client had given up";
+                + Plural.of(replies, "response") + " came " + when;
         return List.of(new Warning(Warning.Kind.LATE_RESPONSES, "", sentence));
     }
 }

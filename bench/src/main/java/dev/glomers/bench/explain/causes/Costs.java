@@ -66,10 +66,10 @@ public record Costs(Scene scene, List<Message> messages) {
         return all;
     }
 
-    /** {@code 62 % of the messages between nodes are gossip, and n0 sends 48 % of all.} */
+    /** {@code 62 % of the messages between nodes have the type gossip, and n0 sends 48 % of all.} */
     private String commonest(Map.Entry<String, Integer> type) {
         Map.Entry<String, Integer> sender = most(Message::src);
-        return "%s %% of the messages between nodes are %s, and %s sends %s %% of all."
+        return "%s %% of the messages between nodes have the type %s, and %s sends %s %% of all."
                 .formatted(percent(type.getValue()), type.getKey(), sender.getKey(), percent(sender.getValue()));
     }
 

@@ -102,7 +102,7 @@ class CostsTest {
                 Map.of());
         assertEquals(
                 List.of(
-                        "75 % of the messages between nodes are gossip, and n0 sends 75 % of all.",
+                        "75 % of the messages between nodes have the type gossip, and n0 sends 75 % of all.",
                         "Value 13 took longest, 0.8 s until n2 had it: it waited 0.4 s in n1, and was 0.2 s on its way, in 2"
                                 + " hops."),
                 texts(
