@@ -86,7 +86,7 @@ record Comparability(RunManifest base, RunManifest other) {
     List<String> notes(List<Obstacle> obstacles, List<CellComparison> cells) {
         List<String> notes = new ArrayList<>();
         if (obstacles.contains(Obstacle.SHORT_LATENCY)) {
-            notes.add("Latencies below %s ms are not comparable with others below %s ms, because %s."
+            notes.add("Two latencies are not compared if one is below %s ms and both are below %s ms, because %s."
                     .formatted(shortLatencyMs(), clearlyLongerMs(), causeOfShortLatencies()));
         }
         if (obstacles.contains(Obstacle.COUNT_ON_REAL_CLOCK)) {

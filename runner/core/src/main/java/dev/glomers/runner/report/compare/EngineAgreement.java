@@ -67,12 +67,11 @@ record EngineAgreement(RunComparison run, int tests, List<Difference> otherVerdi
                 .noneMatch(base -> others.stream().anyMatch(it -> Math.max(base, it) <= FACTOR * Math.min(base, it)));
     }
 
-    /** How many configurations of these means are outside the band, although their seeds don't vary that much. */
-    private long unexplained(Stream<JudgedMetric> some) {
+    /** Those of these means that are outside the band, although the seeds of a configuration don't vary that much. */
+    private List<JudgedMetric> unexplained(Stream<JudgedMetric> some) {
         return some.filter(run::isOutsideBand)
-                .flatMap(it -> it.deltas().stream())
-                .filter(EngineAgreement::isApart)
-                .count();
+                .filter(mean -> mean.deltas().stream().anyMatch(EngineAgreement::isApart))
+                .toList();
     }
 
     /** Chance alone puts some means outside the band, so only a clear difference refutes the agreement. */
@@ -91,7 +90,8 @@ record EngineAgreement(RunComparison run, int tests, List<Difference> otherVerdi
         if (isRefuted()) {
             return agree + " on the verdicts, but not on every measurement.";
         }
-        if (unexplained(means.stream()) > TOLERATED_SHARE * means.size() || unexplained(run.suspects()) > 0) {
+        if (unexplained(means.stream()).size() > TOLERATED_SHARE * means.size()
+                || !unexplained(run.suspects()).isEmpty()) {
             return agree + " on the verdicts, but may differ in some measurements.";
         }
         return agree + (means.isEmpty() ? " on the verdicts." : ".");
@@ -106,12 +106,29 @@ record EngineAgreement(RunComparison run, int tests, List<Difference> otherVerdi
         }
         if (!means.isEmpty()) {
             long outside = means.stream().filter(run::isOutsideBand).count();
-            long noisy = outside - unexplained(means.stream());
-            lines.add("Without faults, %s of %s of messages and latency are within %s"
-                            .formatted(means.size() - outside, Plural.of(means.size(), "mean"), Numbers.factor(FACTOR))
-                    + (noisy == 0 ? "." : ". Seeds explain " + noisy + " more."));
+            lines.add("Without faults, they are at most %s apart in %s of %s of messages and latency."
+                    .formatted(Numbers.percent(FACTOR - 1), means.size() - outside, Plural.of(means.size(), "mean")));
+            if (outside > 0) {
+                lines.add(explainOutliers(outside));
+            }
         }
         return lines;
+    }
+
+    /** Says whether the seeds can account for the means outside the band, and names the first for which they cannot. */
+    private String explainOutliers(long outside) {
+        List<JudgedMetric> unexplained = unexplained(means.stream());
+        if (unexplained.isEmpty()) {
+            return "In the other %s, the tests of one engine vary as much from seed to seed.".formatted(outside);
+        }
+        Difference first = unexplained.get(0).row();
+        return "Variation between seeds does not account for %s of the other %s: %s in %s%s."
+                .formatted(
+                        unexplained.size(),
+                        outside,
+                        first.what(),
+                        first.where(),
+                        unexplained.size() == 1 ? "" : ", and " + (unexplained.size() - 1) + " more");
     }
 
     /** The headline, its evidence, and the leading difference. */

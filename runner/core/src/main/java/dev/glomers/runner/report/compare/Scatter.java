@@ -66,11 +66,11 @@ record Scatter(RunComparison run, Metric metric, List<JudgedMetric> dots) {
                 title, LEGEND, scatters.stream().map(it -> it.panel(link)).toList());
     }
 
-    /** {@code 65 of 66 within 1.25 ×}. */
+    /** {@code 1 of 66 over 25 % apart}. */
     String count() {
-        long inside = dots.stream().filter(dot -> !run.isOutsideBand(dot)).count();
-        return inside + " of " + dots.size() + " within "
-                + Numbers.factor(run.criteria().band(metric));
+        long outside = dots.stream().filter(run::isOutsideBand).count();
+        return "%s of %s over %s apart"
+                .formatted(outside, dots.size(), Numbers.percent(run.criteria().band(metric) - 1));
     }
 
     private PointPanel panel(Function<CellComparison, CellReference> link) {

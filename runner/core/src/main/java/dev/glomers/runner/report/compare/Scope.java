@@ -3,6 +3,7 @@ package dev.glomers.runner.report.compare;
 import static java.util.stream.Collectors.joining;
 
 import dev.glomers.bench.support.Enumeration;
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.report.effects.Variant;
 import java.util.ArrayList;
@@ -42,12 +43,13 @@ record Scope(String name, List<String> traits, List<CellComparison> cells) {
         return cells.size() > 1;
     }
 
-    /** For people: {@code lin-kv with faults}, {@code the matrix}, or the id of the only setting. */
+    /** For people: {@code lin-kv with faults}, {@code 4 configurations}, or the id of the only setting. */
     String label() {
         if (!hasSeveralSettings()) {
             return cells.get(0).cell();
         }
-        return (name.isEmpty() ? "the matrix" : name) + (traits.isEmpty() ? "" : " with " + Enumeration.and(traits));
+        String subject = name.isEmpty() ? Plural.of(cells.size(), "configuration") : name;
+        return subject + (traits.isEmpty() ? "" : " with " + Enumeration.and(traits));
     }
 
     /** For programs: {@code lin-kv,faults,*}. */

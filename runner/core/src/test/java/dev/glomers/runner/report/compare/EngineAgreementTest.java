@@ -92,8 +92,9 @@ final class EngineAgreementTest {
                 List.of(
                         "The simulator and Maelstrom agree on the verdicts, but may differ in some measurements.",
                         "  They give the same verdict in 3 of 3 tests that ran on both.",
-                        "  Without faults, 1 of 2 means of messages and latency are within 1.25 ×.",
-                        "  ? may be chance: median stable latency in the matrix with no faults: Maelstrom 9 ms, simulator 180 ms."),
+                        "  Without faults, they are at most 25 % apart in 1 of 2 means of messages and latency.",
+                        "  Variation between seeds does not account for 1 of the other 1: median stable latency in nemesis=none,node-count=3.",
+                        "  ? may be chance: median stable latency in 2 configurations with no faults: Maelstrom 9 ms, simulator 180 ms."),
                 report.agreement());
         String page = report.as(
                 ComparisonReport.Format.HTML, report.runs().get(0).run().directory());
@@ -113,6 +114,6 @@ final class EngineAgreementTest {
                         cell(3, "none", 2).seeded(2).with(Metric.OP_P50, 300)));
 
         assertEquals("The simulator and Maelstrom agree.", report.agreement().get(0));
-        assertTrue(report.agreement().get(2).endsWith("Seeds explain 1 more."), report.agreement()::toString);
+        assertTrue(report.agreement().get(3).endsWith("vary as much from seed to seed."), report.agreement()::toString);
     }
 }
