@@ -51,8 +51,13 @@ public final class CellTable {
                             .orElse(null)),
             new Column("fault-effects", (run, cell) -> faultEffects(cell)));
     /** Metrics that the tables of older runs lack. Their columns come last, so that the others keep their places. */
-    private static final List<Metric> ADDED_METRICS =
-            List.of(Metric.FAULT_TIME, Metric.FAULT_MESSAGES, Metric.FAULT_REQUESTS, Metric.READ_P50, Metric.WRITE_P50);
+    private static final List<Metric> ADDED_METRICS = List.of(
+            Metric.FAULT_TIME,
+            Metric.FAULT_MESSAGES,
+            Metric.FAULT_REQUESTS,
+            Metric.READ_P50,
+            Metric.WRITE_P50,
+            Metric.SERVED_FRACTION);
 
     /** Facts about the run, for tables of many runs. */
     private static final List<Column> OF_THE_RUN = List.of(

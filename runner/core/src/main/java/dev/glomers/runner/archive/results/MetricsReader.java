@@ -161,6 +161,8 @@ final class MetricsReader {
             double indeterminate =
                     requests.stream().filter(Request::isIndeterminate).count();
             metrics.put(Metric.INFO_FRACTION, indeterminate / requests.size());
+            double served = requests.stream().filter(Request::isServed).count();
+            metrics.put(Metric.SERVED_FRACTION, served / requests.size());
         }
         ServiceLevel.of(requests, scene.concurrency()).ifPresent(service -> {
             metrics.put(Metric.THROUGHPUT, service.throughput());

@@ -168,7 +168,8 @@ public record ChangeRule(OptionalDouble threshold, double errorRate) {
     }
 
     public double thresholdOf(Metric metric) {
-        return threshold.orElse(metric == Metric.OK_FRACTION ? THRESHOLD_OF_SUCCESSES : USUAL_THRESHOLD);
+        boolean isShareOfSuccesses = metric == Metric.OK_FRACTION || metric == Metric.SERVED_FRACTION;
+        return threshold.orElse(isShareOfSuccesses ? THRESHOLD_OF_SUCCESSES : USUAL_THRESHOLD);
     }
 
     /** The largest difference that never matters, however large a share of the base it is. */

@@ -124,6 +124,7 @@ final class ServiceLevelTest {
         assertEquals(1910 + 3010, measured(DOWNTIME));
         assertEquals(3010, measured(LONGEST_OUTAGE));
         assertEquals(0.3, measured(INFO_FRACTION));
+        assertEquals(0.5, measured(Metric.SERVED_FRACTION));
         assertEquals(MISSING, measured(TIME_TO_RECOVER));
     }
 
