@@ -16,7 +16,7 @@
 <div class="numbers">
 @template.answerTable(table = first.table())
 @if(first.isOpen() && page.run().manifest().canGrow() && page.addresses().hasPages())
-<p class="quiet">More repeats may settle what is open: <code>glomers run --resume ${page.run().manifest().experiment()}/${page.run().manifest().runId()} --repeats ${first.moreRepeats()}</code></p>
+<p class="quiet">More repeats may settle what is open: <code>glomers run --resume ${page.run().manifest().experiment()}/${page.run().manifest().runId()} <span class="whole">--repeats ${first.moreRepeats()}</span></code></p>
 @endif
 @if(!first.summary().isChosen())
 <p class="quiet">To change this comparison, add a line like this to the experiment: <code>${first.key()}</code></p>

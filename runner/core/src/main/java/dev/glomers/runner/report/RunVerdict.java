@@ -13,7 +13,7 @@ import dev.glomers.runner.report.format.StatusMark;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** How the tests of a run ended, in one sentence. It says what happened first, and then whether that was expected. */
+/** How the tests of a run ended, in one sentence. It begins with the failures, unless all of them were expected. */
 public record RunVerdict(List<Outcome> outcomes) {
     public record Outcome(CellStatus status, Grade grade) {}
 
@@ -51,12 +51,13 @@ public record RunVerdict(List<Outcome> outcomes) {
         return StatusMark.GOOD;
     }
 
-    /** {@code Of 27 tests, 15 are invalid, as expected, and 12 are valid.} */
+    /** {@code Of 27 tests, 15 are invalid, and 12 are valid.} */
     public String words() {
+        boolean areMet = outcomes.stream().allMatch(it -> it.grade() == Grade.MET);
         List<CellStatus> statuses = outcomes.stream()
                 .map(Outcome::status)
                 .distinct()
-                .sorted(comparing((CellStatus status) -> status == CellStatus.VALID)
+                .sorted(comparing((CellStatus status) -> (status == CellStatus.VALID) != areMet)
                         .thenComparing(status -> status))
                 .toList();
         if (statuses.isEmpty()) {
@@ -68,15 +69,15 @@ public record RunVerdict(List<Outcome> outcomes) {
                 case 2 -> "Both tests";
                 default -> "All " + Plural.of(outcomes.size(), "test");
             };
-            boolean areMet = outcomes.stream().allMatch(new Outcome(CellStatus.VALID, Grade.MET)::equals);
+            boolean areValidAndMet = areMet && statuses.get(0) == CellStatus.VALID;
             String met = outcomes.size() == 1 ? " and meets its expectations." : " and meet their expectations.";
-            return all + " " + predicateWithGrades(statuses.get(0)) + (areMet ? met : ".");
+            return all + " " + predicateWithGrades(statuses.get(0)) + (areValidAndMet ? met : ".");
         }
         List<String> clauses = statuses.stream()
                 .map(status -> UnitFormat.count(count(it -> it.status() == status)) + " " + predicateWithGrades(status))
                 .toList();
         int last = clauses.size() - 1;
-        return "Of %s, %s, and %s."
+        return (areMet ? "All %s meet their expectations: %s, and %s." : "Of %s, %s, and %s.")
                 .formatted(
                         Plural.of(outcomes.size(), "test"),
                         String.join(", ", clauses.subList(0, last)),

@@ -16,6 +16,7 @@ import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.summary.HistoryScreen;
 import dev.glomers.runner.cli.summary.HuntScreen;
 import dev.glomers.runner.cli.summary.RunScreen;
+import dev.glomers.runner.report.ArchiveReport;
 import dev.glomers.runner.report.format.ProvenanceLines;
 import dev.glomers.runner.report.index.History;
 import dev.glomers.runner.report.index.ListedRun;
@@ -88,6 +89,10 @@ public final class ShowCommand extends ArchiveCommand {
         }
         terminal().title(runs.get(0).summary().question());
         histories.forEach(history -> new HistoryScreen(terminal(), history).print(metrics));
+        Path index = run.resolve("../..").resolve(ArchiveReport.FILE).normalize();
+        if (Files.exists(index)) {
+            terminal().println("Report: " + Path.of("").toAbsolutePath().relativize(index));
+        }
     }
 
     private void show(Run run) {

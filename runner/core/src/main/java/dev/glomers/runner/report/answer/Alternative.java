@@ -41,6 +41,11 @@ public record Alternative(int index, String name, List<CellRecord> cells) {
                 .anyMatch(cell -> hasFailed(cell) || !missedLimits(cell).isEmpty());
     }
 
+    /** Whether it has tests, and all of them are valid and within their limits. */
+    boolean passes() {
+        return !cells.isEmpty() && cells.stream().allMatch(Variant::isMeasured) && !fallsShort();
+    }
+
     /**
      * The values that count for a configuration. There are none if a test has failed, because the others are then the lucky ones.
      * Lost and duplicated values are the exception, since they measure the failure itself.

@@ -11,7 +11,6 @@ import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.analysis.Dimension;
 import dev.glomers.runner.report.effects.ComparisonFamily;
 import dev.glomers.runner.report.effects.MetricChange;
-import dev.glomers.runner.report.effects.Sample;
 import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.report.format.SettingWords;
@@ -196,8 +195,7 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
                 ? (verb(judged) + " " + factor(judged)).strip()
                 : "showed no clear change";
         return new Finding(
-                verb + where + " (" + figures + growth(change) + bound(judged) + turningPoint(change) + ")"
-                        + beyond(change),
+                verb + where + " (" + figures + growth(change) + bound(judged) + turningPoint(change) + ")",
                 judged.isOpen());
     }
 
@@ -254,7 +252,7 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
     /** The mean slope of a time over the network's latency, and otherwise the mean factor for twice the number. */
     private String growth(Change change) {
         MetricChange judged = change.judged();
-        if (!axis.isNumeric() || !judged.isClear() && !judged.isOpen()) {
+        if (!axis.isNumeric() || !judged.isClear()) {
             return "";
         }
         double from = axis.numbers().get(change.from().index());
@@ -304,15 +302,5 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
                         .allMatch(end -> it.changeFrom(end, metric, family).isClear()))
                 .map(it -> ", but " + Numbers.mean(metric, it.mean(metric)) + " with " + axis.words(it.index()))
                 .collect(joining());
-    }
-
-    /** What the further values have measured, whose tests have failed. */
-    private String beyond(Change change) {
-        List<String> failed = change.contest().alternatives().stream()
-                .filter(it -> it.index() > change.to().index() && it.failures() > 0)
-                .flatMap(it -> Sample.meanOf(it.cells(), metric).stream()
-                        .map(mean -> Numbers.mean(metric, mean) + " with " + axis.words(it.index())))
-                .toList();
-        return failed.isEmpty() ? "" : ", and reached " + Enumeration.some(failed, 3) + ", where tests failed";
     }
 }

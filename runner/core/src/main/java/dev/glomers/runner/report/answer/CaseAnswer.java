@@ -6,9 +6,11 @@ import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.analysis.CaseSummary;
+import dev.glomers.runner.report.analysis.Dimension;
 import dev.glomers.runner.report.analysis.FaultCases;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.effects.ComparisonFamily;
+import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.report.format.Numbers;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +47,6 @@ public record CaseAnswer(CaseSummary summary, List<Contest> contests, Comparison
         List<ComparisonFamily.Member> members = new ArrayList<>();
         long pairs = 0;
         for (CaseSummary summary : summaries) {
-
             for (Contest contest : summary.comparedAxes().stream()
                     .flatMap(axis -> Contest.along(axis, summary).stream())
                     .toList()) {
@@ -77,17 +78,27 @@ public record CaseAnswer(CaseSummary summary, List<Contest> contests, Comparison
         return summary.designs().filter(summary.by()::equals).isPresent();
     }
 
+    /** Whether the values of the axis compete, as designs and topologies do. Numbers and faults have an effect instead. */
+    boolean picksBest() {
+        Dimension by = summary.by();
+        return comparesDesigns()
+                || !by.isNumeric() && by.size() > 2 && !by.name().equals(Axes.NEMESIS);
+    }
+
+    /** What passes comes first, since the cost of a design matters only if it works. */
     @Override
     public List<String> sentences() {
         List<String> sentences = new ArrayList<>();
+        if (summary.by().isNumeric()) {
+            sentences.addAll(new Thresholds(summary.by(), contests).sentences());
+        } else {
+            Shortfalls.survivors(cells()).ifPresent(sentences::add);
+            sentences.addAll(Shortfalls.sentences(cells()));
+        }
         summary.metrics().forEach(metric -> sentences.addAll(sentencesAbout(metric)));
-        if (comparesDesigns() && summary.isChosen()) {
+        if (picksBest() && summary.isChosen() && !summary.by().isNumeric()) {
             new Tradeoffs(contests, summary.metrics()).sentence().ifPresent(sentences::add);
         }
-        if (summary.by().isNumeric()) {
-            sentences.addAll(Thresholds.sentences(summary.by(), contests));
-        }
-        sentences.addAll(Shortfalls.sentences(cells(), !summary.by().isNumeric()));
         return sentences;
     }
 
@@ -108,16 +119,17 @@ public record CaseAnswer(CaseSummary summary, List<Contest> contests, Comparison
             return List.of(new Finding("The " + metric.words() + " stayed at " + value + " in all " + tests, false));
         }
         List<Finding> findings = new ArrayList<>();
+        // Along numbers, the growth already shows which end is best in each further metric.
+        if (picksBest()
+                && (!summary.by().isNumeric() || metric == summary.metrics().get(0))) {
+            new DesignOrder(contests, metric, family).leaders().ifPresent(findings::add);
+        }
         if (summary.isComparable() && (!comparesDesigns() || summary.by().isNumeric())) {
             new AxisEffect(summary.by(), contests, metric, family).sentence().ifPresent(findings::add);
         }
-        summary.designs().ifPresent(designs -> {
-            DesignOrder order = new DesignOrder(Contest.along(designs, summary), metric, family);
-            if (comparesDesigns()) {
-                order.leaders().ifPresent(findings::add);
-            }
-            order.reversal().ifPresent(findings::add);
-        });
+        summary.designs()
+                .flatMap(designs -> new DesignOrder(Contest.along(designs, summary), metric, family).reversal())
+                .ifPresent(findings::add);
         return findings;
     }
 

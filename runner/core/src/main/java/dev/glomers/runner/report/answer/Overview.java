@@ -39,7 +39,7 @@ public record Overview(String name, List<CellRecord> cells, List<String> sentenc
         return new Overview(
                 "faults",
                 grid.cells(),
-                Shortfalls.sentences(grid.cells(), true),
+                Shortfalls.sentences(grid.cells()),
                 new AnswerTable(faults, List.of(""), rows, String.join(" ", notes)));
     }
 }

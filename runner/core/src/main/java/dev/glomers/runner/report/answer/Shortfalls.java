@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Says which designs fail or miss a limit, and under which conditions. */
 final class Shortfalls {
@@ -22,16 +23,32 @@ final class Shortfalls {
 
     private Shortfalls() {}
 
-    /** {@code naive fails in 4 of 6 tests with kills or partitions.} Designs that fare alike share a sentence. */
-    static List<String> sentences(List<CellRecord> cells, boolean namesLimits) {
+    private static Map<String, List<CellRecord>> byDesign(List<CellRecord> cells) {
         List<String> designAxes = Axes.ofDesigns(cells);
-        Map<String, List<CellRecord>> designs =
-                CellGroup.by(Axes.sorted(cells, designAxes), cell -> Axes.label(cell, designAxes));
+        return CellGroup.by(Axes.sorted(cells, designAxes), cell -> Axes.label(cell, designAxes));
+    }
+
+    /** {@code star and tree pass all their tests.} Empty unless other designs fall short. */
+    static Optional<String> survivors(List<CellRecord> cells) {
+        List<Alternative> designs = new ArrayList<>();
+        byDesign(cells).forEach((name, tests) -> designs.add(new Alternative(designs.size(), name, tests)));
+        List<String> passing = designs.stream()
+                .filter(Alternative::passes)
+                .map(Alternative::name)
+                .toList();
+        return passing.isEmpty() || designs.stream().noneMatch(Alternative::fallsShort)
+                ? Optional.empty()
+                : Optional.of(Enumeration.some(passing, 4)
+                        + (passing.size() == 1 ? " passes all its tests." : " pass all their tests."));
+    }
+
+    /** {@code naive fails in 4 of 6 tests with kills or partitions.} Designs that fare alike share a sentence. */
+    static List<String> sentences(List<CellRecord> cells) {
         Map<Shortfall, List<String>> names = new LinkedHashMap<>();
-        designs.forEach((name, tests) -> of(tests)
-                .forEach(it ->
-                        names.computeIfAbsent(it, any -> new ArrayList<>()).add(name)));
-        names.keySet().removeIf(it -> !namesLimits && !it.limit().isEmpty());
+        byDesign(cells)
+                .forEach((name, tests) -> of(tests)
+                        .forEach(it -> names.computeIfAbsent(it, any -> new ArrayList<>())
+                                .add(name)));
         List<String> sentences = new ArrayList<>();
         names.entrySet().stream()
                 .sorted(comparing(it -> it.getKey().isExpected()))

@@ -35,13 +35,10 @@ record TableLayout(CaseAnswer answer) {
         List<AnswerTable.Row> rows = new ArrayList<>();
         for (String name : hasRowsOfValues ? values : settings) {
             int row = rows.size();
-            Stream<Alternative> own = hasRowsOfValues
-                    ? contests.stream().map(it -> it.alternatives().get(row))
-                    : contests.get(row).alternatives().stream();
-            rows.add(new AnswerTable.Row(
-                    name,
-                    StatusMark.ofAll(own.flatMap(it -> it.cells().stream()).toList()),
-                    new ArrayList<>()));
+            List<Alternative> own = hasRowsOfValues
+                    ? contests.stream().map(it -> it.alternatives().get(row)).toList()
+                    : contests.get(row).alternatives();
+            rows.add(new AnswerTable.Row(name, markOfRow(own), new ArrayList<>()));
         }
         List<Metric> metrics = answer.summary().metrics();
         for (Metric metric : metrics) {
@@ -59,8 +56,17 @@ record TableLayout(CaseAnswer answer) {
                 note(rows));
     }
 
+    /** If only some entries fall short, their own marks say so. */
+    private static StatusMark markOfRow(List<Alternative> row) {
+        boolean isMixed = row.stream().anyMatch(Alternative::passes);
+        return StatusMark.ofAll(row.stream()
+                .filter(it -> !isMixed || !it.fallsShort())
+                .flatMap(it -> it.cells().stream())
+                .toList());
+    }
+
     private List<AnswerTable.Entry> entries(Contest contest, Metric metric) {
-        Optional<String> winner = answer.comparesDesigns()
+        Optional<String> winner = answer.picksBest()
                 ? new DesignOrder(answer.contests(), metric, answer.family()).winner(contest)
                 : Optional.empty();
         Optional<Alternative> reference = contest.measured(metric).stream()
@@ -129,12 +135,16 @@ record TableLayout(CaseAnswer answer) {
         boolean waitsInLine =
                 Axes.value(answer.cells().get(0), TestOption.OVERTAKING.label()).equals("false");
         if (hasMeanBelow(1, Metric.STABLE_P50, Metric.STABLE_P95, Metric.STABLE_P99, Metric.STABLE_MAX)) {
-            notes.add("Stable latency is a lower bound, here below one hop. To tighten it, raise rate"
+            notes.add("Stable latency is a lower bound, and in places below one hop. To tighten it, raise rate"
                     + (waitsInLine ? " and turn on overtaking." : "."));
         }
         if (answer.summary().metrics().contains(Metric.OK_FRACTION)
                 && Sample.meanOf(answer.cells(), Metric.FAIL_COUNT).orElse(0.0) > 0) {
-            notes.add("A refused request, such as a cas that finds another value, is no success.");
+            notes.add("A cas that finds another value is no success, but the metric served-fraction counts it.");
+        }
+        if (answer.summary().metrics().stream().anyMatch(List.of(Metric.DOWNTIME, Metric.LONGEST_OUTAGE)::contains)) {
+            notes.add(
+                    "An outage is 1 s or more in which no node serves a request. For failover, see recovers.majority.");
         }
         if (waitsInLine && hasMeanBelow(HELD_LATENCIES, Metric.OP_P50, Metric.OP_P95, Metric.OP_P99, Metric.OP_MAX)) {
             notes.add("Operation latency includes waits behind other messages, unless overtaking is on.");

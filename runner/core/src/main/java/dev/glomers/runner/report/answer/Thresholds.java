@@ -1,5 +1,6 @@
 package dev.glomers.runner.report.answer;
 
+import static java.util.Comparator.comparing;
 import static java.util.stream.Collectors.joining;
 
 import dev.glomers.runner.archive.CellGroup;
@@ -9,77 +10,104 @@ import dev.glomers.runner.report.effects.Variant;
 import dev.glomers.runner.report.format.Bound;
 import dev.glomers.runner.report.format.SafeText;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** Says up to which value of a numeric axis each limit of the experiment holds in all repeats. */
-final class Thresholds {
-    private Thresholds() {}
-
-    /** {@code msgs-per-op < 30 holds up to 10 nodes (not with 25) for flood; holds up to 25 nodes for star.} */
-    static List<String> sentences(Dimension axis, List<Contest> contests) {
-        return contests.stream()
+/** Says with which values of a numeric axis all repeats are valid, and each limit of the experiment holds. */
+record Thresholds(Dimension axis, List<Contest> contests) {
+    /** {@code The limit msgs-per-op < 30 holds up to 10 nodes (not with 25) for flood; holds up to 25 nodes for star.} */
+    List<String> sentences() {
+        List<CellRecord> tests = contests.stream()
                 .flatMap(contest -> contest.alternatives().stream())
                 .flatMap(it -> it.cells().stream())
+                .toList();
+        List<String> sentences = new ArrayList<>();
+        if (tests.stream().anyMatch(Alternative::hasFailed)) {
+            sentence("The tests ", "are valid", "fail", test -> Stream.of(!Alternative.hasFailed(test)))
+                    .ifPresent(sentences::add);
+        }
+        tests.stream()
                 .flatMap(cell -> cell.expectations().stream())
                 // A limit of 0, as on lost values, is news only when it is missed.
                 .filter(result -> Bound.of(result)
                         .filter(limit -> limit.value() > 0 || !result.met())
                         .isPresent())
+                // Missed limits come first.
+                .sorted(comparing(CellRecord.ExpectationResult::met))
                 .map(Thresholds::name)
                 .distinct()
-                .flatMap(limit -> sentence(limit, axis, contests).stream())
-                .toList();
+                .flatMap(limit ->
+                        sentence("The limit " + limit + " ", "holds", "is missed", test -> results(test, limit))
+                                .stream())
+                .forEach(sentences::add);
+        return sentences;
     }
 
     private static String name(CellRecord.ExpectationResult limit) {
         return SafeText.visible(limit.metric() + " " + limit.expected());
     }
 
-    private static Optional<String> sentence(String limit, Dimension axis, List<Contest> contests) {
-        List<String> clauses = new ArrayList<>();
-        CellGroup.by(contests, contest -> range(limit, axis, contest))
-                .forEach((range, alike) ->
-                        range.ifPresent(words -> clauses.add(words + new SettingScope(contests).of(alike))));
-        return clauses.isEmpty()
-                ? Optional.empty()
-                : Optional.of("The limit " + limit + " " + String.join("; ", clauses) + ".");
+    /** Whether the test is within the limit. A failed test can miss a limit, but does not count as meeting it. */
+    private static Stream<Boolean> results(CellRecord test, String limit) {
+        return test.expectations().stream()
+                .filter(result -> name(result).equals(limit) && !(result.met() && Alternative.hasFailed(test)))
+                .map(CellRecord.ExpectationResult::met);
     }
 
-    /** Empty if no test of the contest was held against the limit. */
-    private static Optional<String> range(String limit, Dimension axis, Contest contest) {
+    private Optional<String> sentence(
+            String subject, String holds, String fails, Function<CellRecord, Stream<Boolean>> judge) {
+        List<String> clauses = new ArrayList<>();
+        CellGroup.by(contests, contest -> range(contest, holds, fails, judge))
+                .forEach((range, alike) ->
+                        range.ifPresent(words -> clauses.add(words + new SettingScope(contests).of(alike))));
+        return clauses.isEmpty() ? Optional.empty() : Optional.of(subject + String.join("; ", clauses) + ".");
+    }
+
+    /** Empty if no test of the contest was judged. */
+    private Optional<String> range(
+            Contest contest, String holds, String fails, Function<CellRecord, Stream<Boolean>> judge) {
         List<Integer> met = new ArrayList<>();
-        List<Integer> missed = new ArrayList<>();
-        // A mean can be within a limit that single repeats miss.
-        Map<Integer, String> shares = new TreeMap<>();
+        // A mean can be within a limit that single repeats miss, so each missed value has its share of the tests.
+        Map<Integer, String> missed = new TreeMap<>();
         for (Alternative alternative : contest.alternatives()) {
-            List<CellRecord.ExpectationResult> results = alternative.cells().stream()
+            List<Boolean> results = alternative.cells().stream()
                     .filter(cell -> Variant.isMeasured(cell) || Alternative.hasFailed(cell))
-                    .flatMap(cell -> cell.expectations().stream())
-                    .filter(result -> name(result).equals(limit))
+                    .flatMap(judge)
                     .toList();
-            long misses = results.stream().filter(result -> !result.met()).count();
+            int misses = Collections.frequency(results, false);
             if (misses > 0) {
-                shares.put(
+                missed.put(
                         alternative.index(),
                         misses < results.size() ? " in " + misses + " of " + results.size() + " tests" : "");
-                missed.add(alternative.index());
             } else if (!results.isEmpty() && alternative.failures() == 0) {
                 met.add(alternative.index());
             }
         }
         if (met.isEmpty()) {
-            return missed.isEmpty() ? Optional.empty() : Optional.of("is missed with " + axis.words(missed));
+            return missed.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(fails + " with " + axis.words(List.copyOf(missed.keySet())) + sharesOf(missed));
         }
         int last = met.get(met.size() - 1);
+        if (met.size() == axis.size()) {
+            return Optional.of(holds + " throughout");
+        }
         boolean isPrefix = last > 0 && last == met.size() - 1;
-        String holds = isPrefix ? "holds up to " + axis.words(last) : "holds with " + axis.words(met);
-        String beyond = missed.stream()
+        String beyond = missed.entrySet().stream()
                 .limit(isPrefix ? 1 : missed.size())
-                .map(index -> axis.values().get(index) + shares.getOrDefault(index, ""))
+                .map(it -> axis.values().get(it.getKey()) + it.getValue())
                 .collect(joining(" or ", " (not with ", ")"));
-        return Optional.of(holds + (missed.isEmpty() ? "" : beyond));
+        return Optional.of(holds
+                + (isPrefix ? " up to " + axis.words(last) : " with " + axis.words(met))
+                + (missed.isEmpty() ? "" : beyond));
+    }
+
+    private static String sharesOf(Map<Integer, String> missed) {
+        return missed.values().stream().allMatch(String::isEmpty) ? "" : ", though not in every repeat";
     }
 }

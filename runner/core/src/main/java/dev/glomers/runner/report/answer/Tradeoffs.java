@@ -16,7 +16,8 @@ record Tradeoffs(List<Contest> contests, List<Metric> metrics) {
     /** Empty if the sentences about the best design in each metric say it all. */
     Optional<String> sentence() {
         Map<List<String>, List<Contest>> byChoice = CellGroup.by(contests, this::unbeaten);
-        boolean hasCompromise = byChoice.keySet().stream().anyMatch(names -> names.size() > metrics.size());
+        boolean hasCompromise = contests.get(0).alternatives().size() > 2
+                && byChoice.keySet().stream().anyMatch(names -> names.size() > 1);
         if (metrics.size() < 2 || !hasCompromise || byChoice.size() > MAX_CLAUSES || byChoice.containsKey(List.of())) {
             return Optional.empty();
         }
@@ -24,7 +25,7 @@ record Tradeoffs(List<Contest> contests, List<Metric> metrics) {
         byChoice.forEach((names, alike) -> clauses.add(Enumeration.and(names) + new SettingScope(contests).of(alike)));
         return Optional.of(
                 "By their means, the best trade-offs are " + String.join("; ", clauses) + ", in the order of the "
-                        + metrics.get(0).words() + ". No passing design beats one of them in every metric.");
+                        + metrics.get(0).words() + ". Nothing else that passes beats one of them in every metric.");
     }
 
     private List<String> unbeaten(Contest contest) {

@@ -130,6 +130,30 @@ final class AnswerTest {
     }
 
     @Test
+    void theValuesOfAnOptionWithoutOrderCompeteLikeDesigns() {
+        addSteady("flood", "topology=grid", 30);
+        addSteady("flood", "topology=tree4", 10);
+        addSteady("flood", "topology=total", 200);
+        choose("topology", Metric.MSGS_PER_OP);
+
+        assertSays("topology tree4 has the fewest messages per operation (10 against 30 for topology grid).");
+        assertSays("rose most under topology total");
+    }
+
+    @Test
+    void aFaultIsNotMarkedAsFailedIfADesignSurvivesIt() {
+        for (String design : List.of("naive", "retry")) {
+            addSteady(design, "nemesis=none", 2);
+            addSteady(design, "nemesis=kill", 2);
+        }
+        cells.get(3).ended(CellStatus.INVALID, 1, "Lost 1 element.");
+        choose("nemesis", Metric.MSGS_PER_OP);
+
+        assertEquals("kill: ✗ 2 1/3 not valid | 2", rows().get(1));
+        assertEquals("retry passes all its tests.", compared().sentences().get(0));
+    }
+
+    @Test
     void aCurveWithAKneeGetsNoFactorPerDoubling() {
         addSteady("tree", "node-count=2", 40);
         addSteady("tree", "node-count=4", 40);
@@ -170,7 +194,7 @@ final class AnswerTest {
 
         assertEquals(4, rows().size());
         assertSays("rose for line (0 → 1,600 ms, 8 ms per ms on average)");
-        assertSays("holds up to 200 ms of latency for star; holds up to 50 ms of latency (not with 100) for line.");
+        assertSays("holds throughout for star; holds up to 50 ms of latency (not with 100) for line.");
     }
 
     @Test
@@ -194,8 +218,9 @@ final class AnswerTest {
         List.of(10, 20, 90).forEach(latency -> addSteady("star", "latency=" + latency, latency));
         lastRepeats().get(0).ended(CellStatus.INVALID, 1, "No cas succeeded.");
 
-        assertSays(
-                "From 10 to 20 ms of latency, the messages per operation rose 2 × (10 → 20), and reached 90 with 90");
+        assertSentences(
+                "The tests are valid up to 20 ms of latency (not with 90 in 1 of 3 tests).",
+                "From 10 to 20 ms of latency, the messages per operation rose 2 × (10 → 20).");
         assertEquals("✗ 90 ms of latency: ✗ 90 1/3 not valid", rows().get(2));
     }
 
@@ -309,8 +334,9 @@ final class AnswerTest {
 
         assertEquals(List.of("✗ lossy: ✗ 1 1/3 not valid", "tree: 4", "star: 2* 0.5 ×"), rows());
         assertSentences(
-                "Of those that pass, star has the fewest messages per operation (2 against 4 for tree).",
-                "lossy fails in 1 of 3 tests.");
+                "tree and star pass all their tests.",
+                "lossy fails in 1 of 3 tests.",
+                "Of those that pass, star has the fewest messages per operation (2 against 4 for tree).");
     }
 
     @Test
