@@ -13,6 +13,8 @@ import java.util.OptionalLong;
 /**
  * The value of the option {@code nemesis-script}: the faults of a scenario, with semicolons between their lines. Unlike
  * a scenario file, it leaves the ops to the workload, and fits into the command that reproduces a test.
+ *
+ * <p>That also suits the replay of Maelstrom's faults from a published run, which has no stores that could hold a file.
  */
 public record FaultScript(List<Event> events) {
     public static final FaultScript NONE = new FaultScript(List.of());

@@ -92,7 +92,7 @@ final class Pairs {
         return tests.stream().map(this::selfRacesFirst).toList();
     }
 
-    /** The division of release 1.4, to which the seeds of stored and known failures refer. */
+    /** The division for fault models before {@link FaultModel#V3}. A stored seed must keep its pairs to fail again. */
     private List<List<Pair>> dividedAsInV2(long pairsPerTest) {
         List<Pair> ranked = all.keySet().stream()
                 .sorted(Comparator.comparing(

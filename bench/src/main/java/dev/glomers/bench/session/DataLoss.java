@@ -20,6 +20,7 @@ import java.util.function.Consumer;
 /**
  * Loses data on purpose: all nodes ignore their syncs from one moment on, and later lose their power together. Their
  * files are then as a kill at that first moment would have left them, so a correct system can start again.
+ * Only the workload's check can then notice the loss.
  */
 final class DataLoss {
     private final Cluster cluster;

@@ -22,6 +22,11 @@ import java.util.Optional;
  * <p>Nodes start in namespaces of their own, as far as this machine allows that. With {@link NetworkMode#AUTO}, a test
  * whose nodes are only clients of outside programs can go through the {@link Stage}s that lead out of isolation.
  * docs/machine.md states the rule.
+ *
+ * <p>A node that polls its own server on 127.0.0.1 must never reach the developer's server on that port, whereas the
+ * client of an outside database has to. Both make the same first system calls, and only an attempt in isolation shows
+ * whether anything in the test listens. The decision to leave is never cached, because the same command may be another
+ * program after a rebuild.
  */
 public final class Isolation {
     private final Stage stage;

@@ -15,6 +15,9 @@ import java.util.random.RandomGenerator;
 /**
  * A node in Java that runs in this JVM. Its random numbers continue from one life to the next, so that no life repeats
  * another. Its storage is kept, too, but a kill loses some or all of what was not synced.
+ *
+ * <p>That loss tests whether a protocol stores a promise, such as a vote, before it sends the promise. A killed process
+ * keeps all that it has written, as on Linux.
  */
 public final class EmbeddedProgram implements TestNode.Program {
     private final RandomGenerator random;

@@ -567,6 +567,10 @@ public final class Network {
          * For the virtual clock: 0.1 ms plus an exponentially distributed time with a mean of 0.12 ms. Request and
          * reply together take as long as between a node and a service of the real Maelstrom on a quiet machine (at
          * least 0.2 ms, median 0.4 ms).
+         *
+         * <p>Without a delay, no two ops would overlap at latency 0, and tests would miss races. With a longer one, a
+         * node that makes thousands of requests to {@code lin-kv} for one op would miss timeouts that it meets on
+         * Maelstrom.
          */
         HopDelay PIPES = random -> MIN_HOP_NANOS + (long) (-StrictMath.log(1 - random.nextDouble()) * 120_000);
 

@@ -1,4 +1,4 @@
-/** Former names of types in {@link dev.glomers.checkers}, for programs written against release 1.0.0. */
+/** Deprecated aliases of types in {@link dev.glomers.checkers}, which keep existing programs working. */
 @NullMarked
 package dev.glomers.bench.checker;
 

@@ -36,6 +36,9 @@ import java.util.random.RandomGenerator;
  * </ol>
  *
  * <p>In a crash storm, the {@link CrashSampler} takes the place of the rules.
+ *
+ * <p>Asking about a visit does not change the run, so a scenario repeats the fault without knowing what the hunt had
+ * tried.
  */
 public final class PointSelector {
 

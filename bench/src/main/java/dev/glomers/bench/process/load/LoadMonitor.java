@@ -15,6 +15,9 @@ import java.util.OptionalDouble;
 /**
  * Measures how other programs disturb a test on the wall clock: their CPU time every second, and every 10 ms how late a
  * sleeping thread wakes up.
+ *
+ * <p>Only CPU times decide whether the machine was busy, because the test itself raises the load average and delays
+ * timers.
  */
 public final class LoadMonitor implements AutoCloseable {
     private static final Duration SECOND = Duration.ofSeconds(1);

@@ -15,7 +15,12 @@ import java.util.TreeSet;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/** Searches source code and compiled programs for the names of environment variables. */
+/**
+ * Searches source code and compiled programs for the names of environment variables.
+ *
+ * <p>The search is generous, because a name that matches by chance does little harm. A missed name would make a command
+ * such as {@code FAN_OUT=3 glomers test} silently test something else.
+ */
 final class MentionedNames {
     /** The search ends after this many bytes, which takes about half a second. */
     private static final long MAX_BYTES = 256L << 20;

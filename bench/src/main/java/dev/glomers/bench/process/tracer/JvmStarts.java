@@ -10,6 +10,10 @@ import java.util.Optional;
 /**
  * How the tracers of a test start the JVMs of its nodes. tracer/JVM.md describes the modes. Choose one before the first
  * node starts. Until then, JVMs get the cheap options, but no class-data archive.
+ *
+ * <p>A JVM runs differently with an archive, so one from an earlier test would make a seed's history depend on the
+ * tests before it. The first JVM that could use an archive therefore makes the session start again, after a boot with a
+ * fixed seed has created the archive.
  */
 public final class JvmStarts {
     /** The name under which the tracer expects the directory of the archives. */

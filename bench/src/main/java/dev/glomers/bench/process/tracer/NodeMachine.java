@@ -15,6 +15,9 @@ import java.util.List;
 /**
  * The machine that the tracer shows a node: its network, its host name and its directories. docs/machine.md
  * describes it. Create one for each life of the node.
+ *
+ * <p>Even a node that uses no sockets gets one. Servers look at their interfaces, their host name and {@code /tmp}
+ * before they bind a port, so the machine has to exist from the first instruction.
  */
 final class NodeMachine {
     /** The tracer mounts the directories of the option {@code -g} here. */

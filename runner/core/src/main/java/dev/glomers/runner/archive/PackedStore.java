@@ -24,7 +24,12 @@ import org.apache.commons.compress.compressors.gzip.GzipCompressorOutputStream;
 import org.apache.commons.compress.compressors.gzip.GzipParameters;
 import org.apache.commons.io.function.IOBiConsumer;
 
-/** Packs the large files of a store. Pages unpack themselves in the browser. Unpacking restores the original bytes. */
+/**
+ * Packs the large files of a store. Pages unpack themselves in the browser. Unpacking restores the original bytes.
+ *
+ * <p>Few people open the files of a valid test, and compression shrinks a run to about a tenth of its size. The store
+ * of a failed test stays uncompressed, because somebody will read it.
+ */
 public final class PackedStore {
     private static final String PAGE = ".html";
     private static final String PICTURE = ".svg";

@@ -13,6 +13,9 @@ import org.testcontainers.utility.TestcontainersConfiguration;
 /**
  * The only class that writes private fields of Testcontainers. In version 2.0.5, no public way gives the same guarantees.
  * {@code DaemonsIT} checks them.
+ *
+ * <p>By default, Testcontainers can choose another daemon than the command {@code docker} does, saves that choice in
+ * the user's home directory, and starts a container for its clean-up. Giving it our own client avoids all three.
  */
 final class TestcontainersSetup {
     private TestcontainersSetup() {}

@@ -21,7 +21,10 @@ sealed interface RaceBudget {
     /** Whether a test must end without a verdict. Nodes can stay busy with each other long after the last request. */
     boolean mustStop(long traffic);
 
-    /** The default. It reads no clock, so a seed gives the same search on a slow, a fast and a busy machine. */
+    /**
+     * The default. It reads no clock, so a seed gives the same search on a slow, a fast and a busy machine. The limit
+     * depends only on the challenge's own test, and not on which other tests run.
+     */
     final class OfWork implements RaceBudget {
         /** This is enough for three tests of a single node in a quiet challenge, or for one test of five nodes. */
         private static final long MIN_LIMIT = 20_000;

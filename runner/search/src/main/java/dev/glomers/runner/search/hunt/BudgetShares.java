@@ -11,6 +11,9 @@ import java.util.function.Supplier;
 /**
  * Tells the tests of a hunt when they have used their share of its budget. A share is CPU time even if the budget is not, so
  * that other programs on the machine do not shorten tests. Tests that run at the same time are charged equally. Thread-safe.
+ *
+ * <p>No count of events shows what a node computes, so this decision cannot follow from the seed. The plan records when
+ * the test ended, together with what it learned from the {@link CellLedger}, so that a failure replays from its file.
  */
 final class BudgetShares {
     private static final int SHARES = 5;

@@ -12,6 +12,10 @@ import java.util.Optional;
 /**
  * What one seed has shown in a cell: the test, and the further runs that its failure calls for.
  *
+ * <p>A test with a known failure runs again without its faults, because two bugs can have the same symptom, and only
+ * such a run shows that a failure needs no fault. If that run passes, it also counts as the passing test that a hunt
+ * needs.
+ *
  * @param test the run that counts
  * @param passWithoutFaults present if the test has only known failures, and has passed without their faults
  * @param injections those of the first run
