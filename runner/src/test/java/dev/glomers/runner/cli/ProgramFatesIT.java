@@ -191,6 +191,18 @@ final class ProgramFatesIT {
     }
 
     @Test
+    void aCrashThatSeveralTestsShareIsExplainedOnce() throws IOException {
+        Defect atStart = new Defect("", "sys.exit('unconfigured')");
+        write("echo.py", node(ECHO, REFUSES, atStart));
+        write("counter.py", node(COUNTER, REFUSES, atStart));
+
+        Printed run = run(false);
+
+        assertEquals(List.of("1-echo CRASHED", "4-g-counter CRASHED"), verdicts());
+        assertEquals(1, run.out().split("unconfigured", -1).length - 1, run::toString);
+    }
+
+    @Test
     void aBrokenProgramWithoutATestFailsTheScreenAndTheReport() throws IOException {
         write("counter.py", node(COUNTER, REFUSES, Defect.NONE));
         write("<draft>.py", node(COUNTER, REFUSES, new Defect("", "undefined_name")));

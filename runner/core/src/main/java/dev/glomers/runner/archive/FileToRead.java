@@ -42,6 +42,11 @@ public final class FileToRead {
         return SENTENCE.matcher(text).replaceAll("");
     }
 
+    /** What an explanation says before it refers to a log, which for a crash is its cause. */
+    public static String beforeLogs(String text) {
+        return SENTENCE.split(text, 2)[0];
+    }
+
     /** In the directory of a cell, or of a failed attempt. Empty if the cell has a verdict, hung, or never ran. */
     public static Optional<Path> in(Path directory, CellRecord cell) {
         if (cell.status().isVerdict()

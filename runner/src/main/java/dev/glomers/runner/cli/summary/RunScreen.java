@@ -246,18 +246,22 @@ public record RunScreen(Terminal terminal, Run run) {
         return lines.size() + more.size() <= room && lines.addAll(more);
     }
 
-    /** One test stands for those of its case and program that ended alike. */
+    /** One test stands for those of its case and program that ended alike, and for all with the same crash. */
     private void printFailures(Map<String, Scenario> scenarios) {
         List<CellRecord> failed =
                 run.cells().stream().filter(RunScreen::hasProblem).toList();
         List<String> programs = Axes.ofPrograms(failed);
         List<CellRecord> examples = CellGroup.by(
                         failed,
-                        cell -> List.of(
-                                cell.name(),
-                                cell.status(),
-                                cell.grade(),
-                                cell.status() == CellStatus.VALID ? StatusMark.of(cell) : Axes.label(cell, programs)))
+                        cell -> cell.status() == CellStatus.CRASHED && FileToRead.isNamedIn(cell.explanation())
+                                ? List.of(cell.grade(), FileToRead.beforeLogs(cell.explanation()))
+                                : List.of(
+                                        cell.name(),
+                                        cell.status(),
+                                        cell.grade(),
+                                        cell.status() == CellStatus.VALID
+                                                ? StatusMark.of(cell)
+                                                : Axes.label(cell, programs)))
                 .values()
                 .stream()
                 .map(alike -> alike.get(0))
@@ -268,7 +272,10 @@ public record RunScreen(Terminal terminal, Run run) {
             if (scenario != null || examples.indexOf(cell) < MAX_EXPLAINED) {
                 printRemarks(cell);
             } else {
-                terminal.remark(shown(cell), Style.BAD, cell.explanation().split("\n", 2)[0]);
+                terminal.remark(
+                        shown(cell),
+                        Style.BAD,
+                        FileToRead.withoutLogs(cell.explanation()).split("\n", 2)[0]);
             }
             if (scenario != null) {
                 terminal.detail("The failure shrinks to:");
