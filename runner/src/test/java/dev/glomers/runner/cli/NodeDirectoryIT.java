@@ -162,6 +162,38 @@ final class NodeDirectoryIT {
     }
 
     @Test
+    void programsWithTheSameFileNameAreNamedAfterTheirDirectories() throws IOException {
+        node("old/bin/main", ECHO);
+        node("new/bin/main", ECHO);
+
+        Said said = run(List.of("--dry-run"), "--only", "1");
+
+        assertTrue(said.text().contains("1-echo,program=old"), said.text());
+        assertFalse(said.text().contains("program=old_bin"), said.text());
+    }
+
+    @Test
+    void onlyASingleProgramMayLackTheArgumentThatSelectsItsWorkload() throws IOException {
+        String advice = "If an argument selects the workload";
+        node("echo.py", "{]}");
+        assertTrue(plan("--only", "1").text().contains(advice));
+
+        node("broadcast.py", "{]}");
+        assertFalse(plan("--only", "1,3a").text().contains(advice));
+    }
+
+    @Test
+    void aScriptThatCannotFindItsLibraryIsToldTheSearchPath() throws IOException {
+        Files.writeString(folder.resolve("wire.py"), "");
+        Path echo = node("1/echo.py", ECHO);
+        Files.writeString(echo, Files.readString(echo).replace("import json", "import wire, json"));
+
+        String said = plan("--only", "1").text().replaceAll("\\s+", " ");
+
+        assertTrue(said.contains("export PYTHONPATH=" + folder + " "), said);
+    }
+
+    @Test
     void eachProgramThatIsNamedForAChallengeIsTested() throws IOException {
         node("echo.py", ECHO);
         node("echo_faster.py", "{'echo': {'echo': 'wrong'}}");

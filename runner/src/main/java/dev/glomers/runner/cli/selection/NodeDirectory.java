@@ -14,6 +14,7 @@ import dev.glomers.runner.programs.choice.Challenge;
 import dev.glomers.runner.programs.choice.Choice;
 import dev.glomers.runner.programs.choice.NoNode;
 import dev.glomers.runner.programs.choice.Probes;
+import dev.glomers.runner.programs.choice.PythonModule;
 import dev.glomers.runner.programs.fate.Fate;
 import dev.glomers.runner.programs.files.UnusableNodeException;
 import dev.glomers.runner.programs.project.Projects;
@@ -24,8 +25,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * {@code --node DIRECTORY}: finds the program for each challenge, and tells the user the fate of each.
@@ -113,7 +116,7 @@ public record NodeDirectory(String text, Path directory, Candidates candidates, 
             out.accept("A dry run starts no program and goes by their names, so a real run may choose differently.");
         }
         FateTable.lines(choice.fates("", directory)).forEach(out);
-        howToSelectWorkload(choice).ifPresent(out);
+        howToFindModules(choice).or(() -> howToSelectWorkload(choice)).ifPresent(out);
         List<Challenge> open = Challenges.of(wanted).stream()
                 .filter(each -> choice.of(each).isEmpty())
                 .toList();
@@ -131,17 +134,30 @@ public record NodeDirectory(String text, Path directory, Candidates candidates, 
         return choice;
     }
 
+    /** Python finds only the modules beside a script that starts by itself, so its author must have set a variable. */
+    private Optional<String> howToFindModules(Choice choice) {
+        return candidates.all().stream()
+                .filter(program -> program.canStart() && program.script().isEmpty())
+                .filter(program -> choice.findingOf(program).fate() == Fate.BROKEN)
+                .flatMap(program -> PythonModule.searchPathOf(program.file(), directory)
+                        .map(root -> relative(program.file())
+                                + " imports a module of another directory. If Python does not find it, run: export PYTHONPATH="
+                                + ShellWords.quoted(root))
+                        .stream())
+                .findFirst();
+    }
+
     /** Some solvers have one program for all challenges, which does nothing until it is told its workload. */
     private Optional<String> howToSelectWorkload(Choice choice) {
-        if (choice.findings().values().stream().anyMatch(finding -> finding.fate() == Fate.TESTED)) {
+        List<Candidate> nodes = candidates.all().stream()
+                .filter(program ->
+                        program.canStart() && choice.findingOf(program).fate() != Fate.NO_NODE)
+                .toList();
+        if (nodes.size() != 1 || choice.findingOf(nodes.get(0)).fate() != Fate.BROKEN) {
             return Optional.empty();
         }
-        return candidates.all().stream()
-                .filter(program ->
-                        program.canStart() && choice.findingOf(program).fate() == Fate.BROKEN)
-                .findFirst()
-                .map(program -> "If an argument selects the workload, pass it as in --node \"3=" + command(program)
-                        + " broadcast\".");
+        return Optional.of("If an argument selects the workload, pass it as in --node \"3=" + command(nodes.get(0))
+                + " broadcast\".");
     }
 
     private static String command(Candidate program) {
@@ -154,16 +170,23 @@ public record NodeDirectory(String text, Path directory, Candidates candidates, 
         if (programs.size() == 1) {
             return Variant.only(nodeOf(named, programs.get(0)));
         }
-        boolean namesDiffer = programs.stream()
-                        .map(each -> each.file().getFileName())
-                        .distinct()
-                        .count()
-                == programs.size();
-        return programs.stream()
-                .map(program -> new Variant(
-                        namesDiffer ? String.valueOf(program.file().getFileName()) : relative(program.file()),
-                        nodeOf(named, program)))
+        List<String> names = distinctNames(
+                programs.stream().map(each -> relative(each.file())).toList());
+        return IntStream.range(0, programs.size())
+                .mapToObj(i -> new Variant(names.get(i), nodeOf(named, programs.get(i))))
                 .toList();
+    }
+
+    /** The last part in which all paths differ, such as the directories of a/main.py and b/main.py, or else the paths. */
+    private static List<String> distinctNames(List<String> paths) {
+        List<String[]> parts = paths.stream().map(path -> path.split("/")).toList();
+        int depth = parts.stream().mapToInt(path -> path.length).min().orElse(0);
+        return IntStream.rangeClosed(1, depth)
+                .mapToObj(fromEnd ->
+                        parts.stream().map(path -> path[path.length - fromEnd]).toList())
+                .filter(names -> Set.copyOf(names).size() == paths.size())
+                .findFirst()
+                .orElse(paths);
     }
 
     private static NodeSpec nodeOf(NodeSpec.Command named, Candidate program) {

@@ -35,6 +35,11 @@ public record PythonModule(Path root, String name) {
                 .map(root -> new PythonModule(root, dottedName(root.relativize(script))));
     }
 
+    /** The directory that has to be on {@code PYTHONPATH} if the file is started as a script; empty if it needs none. */
+    public static Optional<Path> searchPathOf(Path script, Path directory) {
+        return rootOfAbsoluteImports(script, NodeEvidence.beginning(script), Candidates.list(directory));
+    }
+
     private static String dottedName(Path relative) {
         String path = relative.toString();
         return path.substring(0, path.length() - EXTENSION.length()).replace('/', '.');
