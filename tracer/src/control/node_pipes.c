@@ -45,7 +45,7 @@ void launch_with_pipes(char **command) {
     // The node also gets the read ends of its outputs, which the shim polls before it begins a step.
     int files[] = {in[READ_END], out[WRITE_END], err[WRITE_END], out[READ_END], err[READ_END]};
     launch(command, files, sizeof files / sizeof *files, NULL);
-    close(in[READ_END]);
+    // The read end of stdin stays open, or input for a node that has closed it would kill the tracer with SIGPIPE.
     close(out[WRITE_END]);
     close(err[WRITE_END]);
 }

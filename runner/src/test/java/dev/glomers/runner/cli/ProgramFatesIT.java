@@ -203,6 +203,16 @@ final class ProgramFatesIT {
     }
 
     @Test
+    void aNodeThatGetsInputAfterClosingItsStdinEndsWithItsOwnStatus() throws IOException {
+        String closes = "import atexit, os; os.close(0); atexit.register(time.sleep, 1)";
+        write("echo.py", node(ECHO, REFUSES, new Defect("init", closes)));
+
+        Printed run = run(false);
+
+        assertTrue(run.out().replaceAll("\\s+", " ").contains("crashed with exit status 1."), run::toString);
+    }
+
+    @Test
     void aBrokenProgramWithoutATestFailsTheScreenAndTheReport() throws IOException {
         write("counter.py", node(COUNTER, REFUSES, Defect.NONE));
         write("<draft>.py", node(COUNTER, REFUSES, new Defect("", "undefined_name")));
