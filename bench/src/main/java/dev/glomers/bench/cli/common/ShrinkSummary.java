@@ -53,6 +53,9 @@ public final class ShrinkSummary implements ShrinkListener {
         ScenarioRun smallest = shrunk.smallest();
         screen.blankLine();
         screen.text(shrunk.summary());
+        if (shrunk.trials() == 0) {
+            shrunk.causes().forEach(screen::text);
+        }
         if (!shrunk.isComplete()) {
             screen.text("The search ended early. To continue it, shrink the scenario.");
         }
