@@ -340,6 +340,20 @@ static void rearmed_timers(void) {
     printf("%ld, %d ready\n", now_us() / 1000, ready);
 }
 
+// Opens the runtime of .NET, which need not exist, and then times a loop as that runtime does.
+static void calibration(void) {
+    close(open("build/libcoreclr.so", O_RDONLY));
+    long elapsed_ns = 0;
+    for (long rounds = 16; elapsed_ns <= 1000 && rounds < 1 << 20; rounds *= 2) {
+        struct timespec before, after;
+        clock_gettime(CLOCK_MONOTONIC, &before);
+        for (long i = 0; i < rounds; i++) progress++;
+        clock_gettime(CLOCK_MONOTONIC, &after);
+        elapsed_ns = (after.tv_sec - before.tv_sec) * 1000000000 + after.tv_nsec - before.tv_nsec;
+    }
+    puts(elapsed_ns > 1000 ? "measured" : "gave up");
+}
+
 int main(int argc, char **argv) {
     static const struct {
         const char *name;
@@ -361,6 +375,7 @@ int main(int argc, char **argv) {
         {"statistics", statistics},
         {"interpreter", interpreter},
         {"limits", limits},
+        {"calibration", calibration},
         {"hashing", hashing},
         {"unchanged-child", unchanged_child},
         {"fault-handler", fault_handler},

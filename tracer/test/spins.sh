@@ -26,6 +26,7 @@ expect 'time passes for a node that busy-waits' $'output on time\nended 0' \
 expect 'single steps keep the handler and the mask of SIGTRAP' 'blocked 1, handled 1' "$(run build/spins blocked-trap)"
 expect 'a computation is not interrupted' 300000000 "$(run -c 60 build/spins computation)"
 expect 'loops that count up to a limit are not interrupted' 256 "$(run -c 60 build/spins limits)"
+expect 'the loop that .NET times at its start ends' measured "$(run build/spins calibration)"
 is_emulated ||
   expect 'a loop that neither repeats a state nor counts is preempted and reported' '"interruptedLoops": 1' "$(run -c 1 build/spins hashing)"
 expect 'timers that the shim sets expire on time' '198 298 450, 1 ready' "$(run build/spins rearmed-timers)"

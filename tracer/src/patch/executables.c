@@ -120,6 +120,7 @@ void inspect_last_library(struct thread *t, const char *opened_next) {
         if (maps) fclose(maps);
     }
     p->loads_random_device = strstr(opened_next, CPP_LIBRARY) != NULL;
+    shared->has_dotnet |= strstr(opened_next, DOTNET_LIBRARY) != NULL;
     shared->traces_opens = false;
     for (int i = 0; i < process_count; i++)
         shared->traces_opens |= processes[i].is_alive && processes[i].loads_random_device;

@@ -9,5 +9,5 @@
 void inspect_executable(struct thread *t, uint64_t headers);
 
 // Patches the C++ library if that is the file which the process opened last. Call it before each open: the dynamic
-// linker maps one library before it opens the next file.
+// linker maps one library before it opens the next file. Also notes if that file is the runtime of .NET.
 void inspect_last_library(struct thread *t, const char *opened_next);

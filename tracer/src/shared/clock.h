@@ -49,7 +49,9 @@ static inline bool is_free_read(int clock) {
 
 // Returns what a valid clock shows, and advances the virtual time by the cost of the read.
 static inline nanos read_clock(int clock) {
-    if (!is_free_read(clock)) shared->now += CLOCK_READ_COST;
+    // At its start, .NET doubles the length of a loop until the loop takes more than a microsecond. Computing takes no
+    // time, so it needs a slower read. Other programs keep their timestamps, and so their histories.
+    if (!is_free_read(clock)) shared->now += CLOCK_READ_COST + (shared->has_dotnet ? 1 : 0);
     bool is_cpu_time = clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID || clock < 0;
     return is_cpu_time ? shared->now / CPU_TIME_DIVISOR : shared->now + clock_origin(clock);
 }

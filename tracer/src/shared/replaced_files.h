@@ -31,6 +31,9 @@ static const char replaced_files[REPLACED_FILE_COUNT][32] = {
 // The tracer patches std::random_device in a library whose path contains this text.
 #define CPP_LIBRARY "/libstdc++.so"
 
+// The tracer must also see this library being opened. shared/clock.h says why.
+#define DOTNET_LIBRARY "/libcoreclr.so"
+
 // Returns whether `name` starts with `start`. The shim has no C library that could do this.
 static inline bool starts_with(const char *name, const char *start) {
     while (*start && *name == *start) name++, start++;

@@ -194,6 +194,7 @@ struct shared_memory {
     nanos yield_after;              // A thread that reads the clock after this time must yield.
     nanos free_read_time;           // A Go program last read the clock for free at this time.
     int free_reads;                 // It has done so this many times since the clock moved.
+    bool has_dotnet;                // A process has opened the runtime of .NET.
     nanos futex_wait_time;          // A thread last began to wait for a futex at this time.
     int futex_waits;                // So many such waits began then.
     int polls;                      // This counts the polls of the current turn that did not block.

@@ -105,7 +105,7 @@ static bool is_special_path(const char *name) {
         needs |= starts_with(name, "/sys/") || starts_with(name, "/etc/hostname")
                  || starts_with(name, "/etc/machine-id") || starts_with(name, "/etc/mtab");
     for (int i = 0; i < REPLACED_FILE_COUNT; i++) needs |= starts_with(name, replaced_files[i]);
-    for (; *name; name++) needs |= starts_with(name, CPP_LIBRARY);
+    for (; *name; name++) needs |= starts_with(name, CPP_LIBRARY) || starts_with(name, DOTNET_LIBRARY);
     return needs;
 }
 
