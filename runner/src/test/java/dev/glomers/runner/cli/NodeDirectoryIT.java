@@ -194,6 +194,18 @@ final class NodeDirectoryIT {
     }
 
     @Test
+    void anExecutableOfDotnetIsJudgedByTheAssembliesBesideIt() throws Exception {
+        for (String program : List.of("echo/Echo", "plot/Plot")) {
+            executable(program + ".dll", "MZ\0");
+            Files.copy(Path.of("/bin/sh"), folder.resolve(program));
+        }
+        Files.copy(Path.of("/bin/sh"), folder.resolve("echo/createdump"));
+        executable("echo/Wire.dll", "MZ\0" + String.join("\0", "in_reply_to".split("")));
+
+        assertEquals(List.of(folder.resolve("echo/Echo")), Candidates.at(folder).startable());
+    }
+
+    @Test
     void eachProgramThatIsNamedForAChallengeIsTested() throws IOException {
         node("echo.py", ECHO);
         node("echo_faster.py", "{'echo': {'echo': 'wrong'}}");

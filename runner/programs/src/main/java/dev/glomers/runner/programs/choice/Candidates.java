@@ -52,7 +52,7 @@ public final class Candidates {
         List<Path> scripts = new ArrayList<>();
         for (Path file : files) {
             if (isBinary(file)) {
-                found.addBinary(file);
+                found.addBinary(file, files);
             } else if (isScript(file) && NodeEvidence.mayStart(file, ProgramName.of(named, file), imports)) {
                 scripts.add(file);
             } else if (Files.isExecutable(file) || isScript(file)) {
@@ -103,11 +103,11 @@ public final class Candidates {
                 || NodeEvidence.runsItself(file);
     }
 
-    private void addBinary(Path file) {
+    private void addBinary(Path file, List<Path> files) {
         if (NodeEvidence.isNoExecutable(file)) {
             return;
         }
-        if (!NodeEvidence.namesProtocol(file)) {
+        if (!NodeEvidence.namesProtocol(file) && !NodeEvidence.loadsProtocol(file, files)) {
             add(Candidate.of(file, Kind.PASSED_OVER, NO_EVIDENCE));
             return;
         }

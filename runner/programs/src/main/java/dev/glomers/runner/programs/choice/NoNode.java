@@ -27,7 +27,7 @@ public final class NoNode {
             new OtherTool("Dune", "dune-project", "dune build", ""),
             new OtherTool("Mix", "mix\\.exs", "mix escript.build", "PROGRAM"),
             new OtherTool("Cabal", ".*\\.cabal", "cabal build", "PROGRAM"),
-            new OtherTool(".NET", ".*\\.(sln|[cf]sproj)", "dotnet build", "PROGRAM"),
+            new OtherTool(".NET", ".*\\.(sln|[cf]sproj)", "dotnet build", ""),
             new OtherTool("TypeScript", "tsconfig\\.json", "npm install && npm run build", ""),
             new OtherTool("Make", "[Mm]akefile", "make", ""));
 

@@ -63,7 +63,8 @@ final class NodeEvidence {
     private static final Pattern STARTS_NODE = Pattern.compile(
             "(?i)(?:node|server)[\\w()]*(?:\\.new)?\\.(?:run|main|start|loop|listen)|import [\\w, ]*\\b(?:main|run)\\b");
 
-    private static final Pattern LIBRARY_NAME = Pattern.compile(".*\\.(?:so(?:\\.[0-9]+)*|dylib|cmxs)");
+    private static final Pattern LIBRARY_NAME = Pattern.compile(".*\\.(?:so(?:\\.[0-9]+)*|dylib|cmxs|dll)");
+    private static final String ASSEMBLY = ".dll";
     private static final int CHUNK_BYTES = 1 << 20;
     private static final int OVERLAP = 16;
 
@@ -123,6 +124,17 @@ final class NodeEvidence {
 
     private static boolean speaksProtocol(String source) {
         return REPLY_FIELD.matcher(source).find() && INIT.matcher(source).find();
+    }
+
+    /** An executable of .NET only loads the assembly with its name, which may leave the protocol to another one. */
+    static boolean loadsProtocol(Path binary, List<Path> files) {
+        return files.contains(Path.of(binary + ASSEMBLY))
+                && files.stream()
+                        .filter(file -> file.toString().endsWith(ASSEMBLY))
+                        .filter(file -> file.resolveSibling("").equals(binary.resolveSibling("")))
+                        // Its string literals are in UTF-16.
+                        .map(assembly -> beginning(assembly).replace("\0", ""))
+                        .anyMatch(REPLY_FIELD.asPredicate());
     }
 
     static boolean namesProtocol(Path file) {
