@@ -174,7 +174,10 @@ public final class UncheckedAnomalies {
         history.clientOps()
                 .filter(op -> op.isOk(update) && op.index() < firstBegan)
                 .forEach(op -> stable.add(op.value()));
-        stable.retainAll(shown(reads.get(reads.size() - 1)));
+        if (!shown(reads.get(reads.size() - 1)).containsAll(stable)) {
+            // The checker reports lost values, and says which nodes lack them.
+            return Optional.empty();
+        }
         List<Op> incomplete =
                 reads.stream().filter(read -> !shown(read).containsAll(stable)).toList();
         return incomplete.stream().findFirst().map(first -> {
@@ -185,8 +188,7 @@ public final class UncheckedAnomalies {
                     + "the value "
                     + Edn.excerpt(stable.iterator().next(), MAX_SHOWN / 2);
             String fix = "make sure that each node gets every value";
-            return new Sentences(
-                    cause, fix, "Maelstrom calls them lost only if the node that is read last lacks them.");
+            return new Sentences(cause, fix, "Maelstrom calls them lost only if the read that began last lacks them.");
         });
     }
 

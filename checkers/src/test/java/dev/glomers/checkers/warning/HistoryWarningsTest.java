@@ -80,11 +80,15 @@ class HistoryWarningsTest {
         String partial = READ.formatted(", :final? true", "ok", "[2]");
         assertEquals(
                 "1 of 2 final reads lacks acknowledged values: the one at index 5 lacks the value 1. Fix: make sure that"
-                        + " each node gets every value. Maelstrom calls them lost only if the node that is read last lacks them.",
+                        + " each node gets every value. Maelstrom calls them lost only if the read that began last lacks them.",
                 unchecked(SET, ADD + ADD.replace("1", "2") + partial + full));
         assertEquals(
                 "", unchecked(SET, ADD + ADD.replace("1", "2") + full + partial), "the checker reports a lost value");
         assertEquals("", unchecked(SET, ADD + ADD.replace("1", "2") + full + full));
+        assertEquals(
+                "",
+                unchecked(SET, ADD + ADD.replace("1", "2") + partial.replace("[2]", "[]") + partial),
+                "counts without the lost value would contradict the checker");
     }
 
     @Test
