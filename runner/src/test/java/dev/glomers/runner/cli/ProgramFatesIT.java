@@ -213,6 +213,15 @@ final class ProgramFatesIT {
     }
 
     @Test
+    void aSolutionThatLacksTheImportOfItsLibraryIsBrokenUnderAnyName() throws IOException {
+        write(
+                "mine.py",
+                "#!/usr/bin/env python3\nnode = Node()\nnode.on('add', lambda m: {'type': 'add_ok'})\nnode.run()\n");
+
+        assertEquals(ExitCode.MISSED.code(), run(false).exitCode());
+    }
+
+    @Test
     void aBrokenProgramWithoutATestFailsTheScreenAndTheReport() throws IOException {
         write("counter.py", node(COUNTER, REFUSES, Defect.NONE));
         write("<draft>.py", node(COUNTER, REFUSES, new Defect("", "undefined_name")));

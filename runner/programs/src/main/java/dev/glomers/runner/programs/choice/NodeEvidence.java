@@ -109,12 +109,12 @@ final class NodeEvidence {
             // Such a script usually drives nodes, so it must have a node's whole loop.
             return speaksProtocol(text) && READS_STDIN.matcher(text).find();
         }
-        if (handlesChallenge(script) && name.isOfKnownChallenge() && text.contains("_ok")) {
+        boolean startsNode = STARTS_NODE.matcher(text).find();
+        if (handlesChallenge(script) && text.contains("_ok") && (startsNode || name.isOfKnownChallenge())) {
             // A solution stays one when its library is missing.
             return true;
         }
-        boolean actsAsNode = ProgramName.words(text).stream().anyMatch(NODE_WORDS::contains)
-                || STARTS_NODE.matcher(text).find();
+        boolean actsAsNode = ProgramName.words(text).stream().anyMatch(NODE_WORDS::contains) || startsNode;
         return actsAsNode && (speaksProtocol(text) || Imports.nameMaelstrom(text) || importsProtocol(script, imports));
     }
 
