@@ -57,6 +57,8 @@ public final class CellTable {
             Metric.FAULT_REQUESTS,
             Metric.READ_P50,
             Metric.WRITE_P50,
+            Metric.READ_P99,
+            Metric.WRITE_P99,
             Metric.SERVED_FRACTION);
 
     /** Facts about the run, for tables of many runs. */

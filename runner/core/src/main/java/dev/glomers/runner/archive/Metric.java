@@ -58,6 +58,8 @@ public enum Metric {
     FAULT_REQUESTS("fault-requests", "requests that met a paused or dead node", Unit.COUNT, true, Use.DATA, ""),
     READ_P50("read-latency.p50", "median latency of reads", Unit.MILLIS, true, Use.DATA, ""),
     WRITE_P50("write-latency.p50", "median latency of writes", Unit.MILLIS, true, Use.DATA, ""),
+    READ_P99("read-latency.p99", "99th percentile of the latency of reads", Unit.MILLIS, true, Use.DATA, ""),
+    WRITE_P99("write-latency.p99", "99th percentile of the latency of writes", Unit.MILLIS, true, Use.DATA, ""),
     SERVED_FRACTION("served-fraction", "share of requests served", Unit.FRACTION, false, Use.DATA, "");
 
     public enum Unit {

@@ -151,6 +151,9 @@ final class MetricsReader {
                         .mapToDouble(request -> UnitFormat.millisOf(request.latencyNanos()))
                         .toArray();
                 metrics.put(metric, NEAREST_RANK.evaluate(latencies, 0.5));
+                metrics.put(
+                        metric == Metric.READ_P50 ? Metric.READ_P99 : Metric.WRITE_P99,
+                        NEAREST_RANK.evaluate(latencies, 0.99));
             });
         }
     }

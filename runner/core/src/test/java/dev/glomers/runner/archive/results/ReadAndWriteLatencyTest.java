@@ -32,6 +32,8 @@ final class ReadAndWriteLatencyTest {
     void pollsAndSendsAreMeasuredApartWithoutTheOpsThatSendNoRequest() {
         assertEquals(2, metrics("kafka").get(Metric.READ_P50.label()));
         assertEquals(7, metrics("kafka").get(Metric.WRITE_P50.label()));
+        assertEquals(2, metrics("kafka").get(Metric.READ_P99.label()));
+        assertEquals(7, metrics("kafka").get(Metric.WRITE_P99.label()));
     }
 
     @Test
