@@ -30,7 +30,7 @@ $unsafe{Chart.shapes()}
 <h1>${manifest.question()}</h1>
 <div class="verdict">
 <p class="headline"><b class="sign ${page.answer().mark().label()}">${page.answer().mark().sign()}</b> ${page.answer().headline()}</p>
-<nav aria-label="parts of the report">@if(page.hasGridOfFaults() || !page.faults().rows().isEmpty())<a href="${page.hasGridOfFaults() ? "#verdicts" : "#faults"}">Faults</a> @endif<a href="#cells">All tests</a> <a href="../../index.html#of-${manifest.experiment()}">History</a> <a href="cells.csv">cells.csv</a>@if(!page.effects().isEmpty()) <a href="effects.csv">effects.csv</a>@endif</nav>
+<nav aria-label="parts of the report">@if(page.grid() != null || !page.faults().rows().isEmpty())<a href="${page.grid() != null ? "#verdicts" : "#faults"}">Faults</a> @endif<a href="#cells">All tests</a> <a href="../../index.html#of-${manifest.experiment()}">History</a> <a href="cells.csv">cells.csv</a>@if(!page.effects().isEmpty()) <a href="effects.csv">effects.csv</a>@endif</nav>
 </div>
 @if(!page.hasOneTable())
 <p class="setup quiet">${page.setupWithFaults()}</p>

@@ -2,7 +2,7 @@
 @import dev.glomers.runner.report.analysis.VerdictGrid
 @import dev.glomers.runner.report.format.Numbers
 @param Page page
-@if(page.hasGridOfFaults())
+@if(page.grid() != null)
 !{VerdictGrid grid = page.grid();}
 ## ${VerdictGrid.HEADING_OF_FAULTS}
 

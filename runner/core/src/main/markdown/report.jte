@@ -127,7 +127,7 @@ $unsafe{page.legend()}
 
 
 @endif
-@for(Picture picture : page.figures().stream().map(Figure::first).toList())
+@for(Picture picture : page.figures().stream().map(Figure::picture).toList())
 ## ${picture.heading()}
 
 ![${picture.chart().title()}]($unsafe{picture.file()})

@@ -34,8 +34,6 @@ public record MarkStyle(String colour, Shape shape, boolean filled) {
 
     /** The mark for a limit: a stroke across its row. */
     public static final MarkStyle LIMIT = new MarkStyle("#d55e00", Shape.STROKE, true);
-    /** The mark for a published result of others. */
-    public static final MarkStyle PUBLISHED = new MarkStyle("", Shape.STAR, false);
 
     public static final MarkStyle MEDIAN = new MarkStyle("", Shape.STROKE, true);
 
@@ -44,7 +42,6 @@ public record MarkStyle(String colour, Shape shape, boolean filled) {
         SQUARE("m-4.5 -4.5h9v9h-9z"),
         TRIANGLE("m0 -6l6 10.5h-12z"),
         DIAMOND("m0 -6.2l6.2 6.2l-6.2 6.2l-6.2 -6.2z"),
-        STAR("m0 -7l1.7 4.6l4.9 .2l-3.9 3l1.4 4.8l-4.1 -2.8l-4.1 2.8l1.4 -4.8l-3.9 -3l4.9 -.2z"),
         STROKE("m-1.5 -8h3v16h-3z"),
         /** The background of a part of the chart. */
         SHADE("m-7 -6h14v12h-14z"),

@@ -26,8 +26,8 @@ public record PointPanel(
 
     public record Name(String text, Point point) {}
 
-    /** A line across the whole plot, upright or not, at a value of its axis: a published result, or else a limit. */
-    public record Line(boolean upright, double at, String text, boolean published) {}
+    /** A line across the whole plot, upright or not, at a value of its axis, for a limit. */
+    public record Line(boolean upright, double at, String text) {}
 
     /** A result that is not valid is not filled. The words are a tooltip, and may be empty. */
     public record Point(double x, double y, boolean filled, String words, CellReference reference) {
@@ -80,11 +80,10 @@ public record PointPanel(
         }
         across.drawBelow(drawing, narrowest(), TOP, bottom);
         for (Line line : lines) {
-            String style = line.published() ? "published" : "limit";
             if (line.upright()) {
-                drawing.line(style, x(line.at()), x(line.at()), TOP, bottom);
+                drawing.line("limit", x(line.at()), x(line.at()), TOP, bottom);
             } else {
-                drawing.line(style, 0, 1, y(line.at()), y(line.at()));
+                drawing.line("limit", 0, 1, y(line.at()), y(line.at()));
             }
         }
         layers.stream().filter(layer -> layer.kind() != Kind.BANDS).forEach(layer -> draw(drawing, layer, styles));
@@ -201,17 +200,14 @@ public record PointPanel(
         return spots;
     }
 
-    /**
-     * The possible positions of a line's text. Prefers the right end for limits, and the left end for published
-     * results.
-     */
+    /** The possible positions of a line's text, beginning at the right end. */
     private List<Spot> along(Line line) {
         double above = y(line.at()) - 5;
         double below = y(line.at()) + 14;
-        List<Spot> right = List.of(new Spot(1, -6, above, "end"), new Spot(1, -6, below, "end"));
-        List<Spot> left = List.of(new Spot(0, 6, above, "start"), new Spot(0, 6, below, "start"));
-        List<Spot> spots = new ArrayList<>(line.published() ? left : right);
-        spots.addAll(line.published() ? right : left);
-        return spots;
+        return List.of(
+                new Spot(1, -6, above, "end"),
+                new Spot(1, -6, below, "end"),
+                new Spot(0, 6, above, "start"),
+                new Spot(0, 6, below, "start"));
     }
 }

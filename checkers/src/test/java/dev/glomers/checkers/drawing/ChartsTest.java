@@ -170,9 +170,9 @@ final class ChartsTest {
         List<Line> lines = new ArrayList<>();
         for (int i = 0; i < 12; i++) {
             String limit = "case-%d: < %d ms".formatted(i, 100 + 5 * i);
-            lines.add(new Line(true, 100 + 5 * i, limit, false));
+            lines.add(new Line(true, 100 + 5 * i, limit));
             String record = "%d by somebody/with-a-long-name".formatted(i);
-            lines.add(new Line(false, 3 + 0.1 * i, record, i % 2 == 0));
+            lines.add(new Line(false, 3 + 0.1 * i, record));
         }
         assertReadable(scatter(names(4), points(4, 60), lines));
     }
@@ -201,8 +201,8 @@ final class ChartsTest {
                                 new RowPanel.Mark(0, 6, "6 by somebody else", ""))))
                 .toList();
         Axis axis = new Axis("share", Scale.over(List.of(12.0), false));
-        Chart chart = Chart.of(
-                "rows", List.of(new Chart.Entry(MarkStyle.PUBLISHED, "published")), List.of(RowPanel.of(axis, rows)));
+        Chart chart =
+                Chart.of("rows", List.of(new Chart.Entry(MarkStyle.LIMIT, "limit")), List.of(RowPanel.of(axis, rows)));
         assertReadable(chart);
         assertTrue(chart.html().contains(">11 by somebody<"), "a name that has room");
     }
@@ -218,7 +218,7 @@ final class ChartsTest {
                     new Axis("node-count", Scale.over(List.of(5.0, 25.0), false)),
                     new Axis("msgs-per-op", Scale.over(List.of(most / 3000, most), true)),
                     List.of(Layer.curve(0, points), Layer.marks(0, "", points)),
-                    List.of(new Line(false, most, "< " + most, false), new Line(false, most * 0.99, "a record", true)),
+                    List.of(new Line(false, most, "< " + most), new Line(false, most * 0.99, "another limit")),
                     List.of()));
         }
         assertReadable(Chart.of("growth", List.of(new Chart.Entry(MarkStyle.ofSeries(0, true), "star")), panels));
@@ -235,7 +235,7 @@ final class ChartsTest {
                         .html() + "</div>");
         parsed(Chart.of(HOSTILE, legend, List.of(RowPanel.of(axis, List.of(row))))
                 .file());
-        assertReadable(scatter(List.of(HOSTILE), points(1, 1), List.of(new Line(true, 100, HOSTILE, true))));
+        assertReadable(scatter(List.of(HOSTILE), points(1, 1), List.of(new Line(true, 100, HOSTILE))));
     }
 
     @Test

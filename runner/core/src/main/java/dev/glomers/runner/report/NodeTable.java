@@ -56,7 +56,7 @@ public record NodeTable(List<Challenge> challenges, List<Row> rows) {
 
     /** Also for designs, whose report shows no grades: scripts may read their {@code grades.csv}. */
     static Optional<NodeTable> ofAnyNodes(Variation variation) {
-        return variation.comparesNodes() ? variation.compared().map(node -> of(variation, node)) : Optional.empty();
+        return variation.nodes().map(node -> of(variation, node));
     }
 
     private static NodeTable of(Variation variation, Parameter node) {

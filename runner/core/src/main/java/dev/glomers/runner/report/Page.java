@@ -70,7 +70,6 @@ public record Page(
         Run run = variation.run();
         NodeTable nodes = NodeTable.of(variation).orElse(null);
         TunedRun tuned = TunedRun.of(run).orElse(null);
-
         boolean isMatrix = hasCharts && tuned == null;
         return new Page(
                 variation,
@@ -79,9 +78,7 @@ public record Page(
                 new Setup(variation).ofRun(),
                 Answer.of(variation),
                 isMatrix ? FaultTable.of(variation) : FaultTable.NONE,
-                hasCharts && tuned != null
-                        ? TradeoffPicture.of(tuned, addresses::of).stream().toList()
-                        : List.of(),
+                hasCharts && tuned != null ? TradeoffPicture.of(tuned, addresses::of) : List.of(),
                 hasCharts && CaseSummary.isMatrix(variation) ? EffectTable.csv(run) : "",
                 tuned,
                 nodes,
@@ -94,7 +91,7 @@ public record Page(
         comparisonsOfCases()
                 .forEach(answer -> files.put(chartFile(answer), chart(answer).file()));
         figures.stream()
-                .map(Figure::first)
+                .map(Figure::picture)
                 .forEach(it -> files.put(it.file(), it.chart().file()));
         return files;
     }
@@ -191,10 +188,6 @@ public record Page(
     /** Whether the sentences above that table already say what was missed. They speak only of limits. */
     public boolean areMissesInTable() {
         return hasOneTable() && answer.misses().stream().allMatch(RunConclusion.MissedExpectation::isJudgedLimit);
-    }
-
-    public boolean hasGridOfFaults() {
-        return grid != null;
     }
 
     public String setupOf(CaseAnswer comparison) {

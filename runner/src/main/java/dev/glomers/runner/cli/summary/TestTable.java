@@ -113,11 +113,11 @@ record TestTable(Terminal terminal, Run run) {
         return cell.status().isStarted() ? Timing.show(cell.duration()) : "";
     }
 
-    /** A column with at least this many decimals. A single test shows its figures even if it has failed. */
+    /** A column with at least this many decimals. A single test shows its figures even if it has failed, and all show what they lost. */
     static Column<CellGroup> metric(String title, Metric metric, int decimals) {
         return figure(title, group -> {
             List<CellRecord> measured = group.cells().stream()
-                    .filter(cell -> !group.isRepeated() || Variant.isMeasured(cell))
+                    .filter(cell -> !group.isRepeated() || metric == Metric.LOST_COUNT || Variant.isMeasured(cell))
                     .toList();
             return Sample.meanOf(measured, metric)
                     .map(mean -> Numbers.rounded(metric, mean, decimals, Numbers.limits(measured, metric)))
@@ -216,7 +216,7 @@ record TestTable(Terminal terminal, Run run) {
                 .flatMap(each -> each.records().stream())
                 .filter(each -> each.metric().equals(Metric.MSGS_PER_OP.label()))
                 .min(Comparator.comparingDouble(PublishedRecord::value))
-                .flatMap(Bound::of)
-                .map(best -> "The best published result that we know is " + best.words() + ".");
+                .map(best -> "The best published result that we know is %s %s by %s."
+                        .formatted(best.metric(), Numbers.withUnit(Metric.MSGS_PER_OP, best.value()), best.by()));
     }
 }

@@ -93,8 +93,9 @@ public record TunedRun(Run run, Metric cost, List<CellGroup> settings) {
         }
         CellGroup best = best().get();
         // The name of the setting has those of numbers.
-        String parameter = Variation.of(run)
-                .compared()
+        String parameter = Variation.of(run).varying().stream()
+                .filter(Parameter::isRanked)
+                .findFirst()
                 .filter(it -> it.describe(it.of(best.cells().get(0)))
                         .equals(it.of(best.cells().get(0))))
                 .map(it -> it.name() + " ")

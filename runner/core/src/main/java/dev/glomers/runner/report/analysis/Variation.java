@@ -26,8 +26,6 @@ import java.util.stream.Stream;
  *
  * @param varying parameters with several values, sorted by name
  * @param fixed parameters with one value, or with one value for each node
- * @param leading the parameter that gives the grid its rows and charts their colours: the {@link #compared} one if
- *     there is one, else a condition; empty if nothing varies
  * @param named whether the cells are cases with names, which are listed instead of shown as a grid
  * @param labels the label of each cell, by id. It has the cell's name, if there is one, and the parameters that
  *     distinguish the cell: {@code star, latency 100, node-count 25, partition}
@@ -38,14 +36,11 @@ public record Variation(
         List<CellGroup> groups,
         List<Parameter> varying,
         List<Parameter> fixed,
-        Optional<Parameter> leading,
         boolean named,
         Map<String, String> labels,
         ReportChoice requested) {
     /** The parameter that names the node, if the experiment compares nodes of several people. */
     static final String NODE = "node";
-
-    private static final List<String> USUALLY_COMPARED = List.of(NODE, "strategy", "program", "bin");
 
     public static Variation of(Run run) {
         return of(run, ReportChoice.NONE);
@@ -61,15 +56,12 @@ public record Variation(
             Parameter parameter = Parameter.over(cells, name);
             (parameter.varies() && !belongsToNodes(cells, parameter) ? varying : fixed).add(parameter);
         }
-        Optional<Parameter> leading = leading(varying);
-        List<Parameter> telling = new ArrayList<>(varying);
-        leading.ifPresent(parameter -> {
-            telling.remove(parameter);
-            telling.add(0, parameter);
-        });
+        // A label begins with the design.
+        List<Parameter> telling =
+                varying.stream().sorted(comparing(it -> !it.isRanked())).toList();
         boolean named = cells.stream().anyMatch(cell -> !cell.name().isEmpty());
         Map<String, String> labels = labels(cells, telling, CellRecord::id);
-        return new Variation(run, CellGroup.of(cells), varying, fixed, leading, named, labels, requested);
+        return new Variation(run, CellGroup.of(cells), varying, fixed, named, labels, requested);
     }
 
     /** What is to be compared in the case of this test. */
@@ -94,22 +86,9 @@ public record Variation(
                                 same -> Parameter.over(same, parameter.name()).varies());
     }
 
-    private static Optional<Parameter> leading(List<Parameter> varying) {
-        Stream<Parameter> usual = USUALLY_COMPARED.stream()
-                .flatMap(name -> varying.stream().filter(it -> it.name().equals(name)));
-        // What can be ranked comes first. Words come before numbers, which make better axes, and many values before
-        // few.
-        Stream<Parameter> others = varying.stream()
-                .filter(parameter -> !parameter.repeats())
-                .sorted(comparing((Parameter it) -> !it.isRanked())
-                        .thenComparing(Parameter::numeric)
-                        .thenComparing(it -> -it.values().size()));
-        return Stream.concat(usual, others).findFirst();
-    }
-
-    /** The parameter whose values compete with each other, such as {@code strategy}; empty if only conditions vary. */
-    public Optional<Parameter> compared() {
-        return leading.filter(Parameter::isRanked);
+    /** The parameter that names the nodes; empty unless there are several. */
+    public Optional<Parameter> nodes() {
+        return varying.stream().filter(it -> it.name().equals(NODE)).findFirst();
     }
 
     public List<CellRecord> cells() {
@@ -121,7 +100,7 @@ public record Variation(
     }
 
     public boolean comparesNodes() {
-        return leading.filter(parameter -> parameter.name().equals(NODE)).isPresent();
+        return nodes().isPresent();
     }
 
     /**
@@ -134,7 +113,7 @@ public record Variation(
         }
         return run.manifest().provenance().containsKey(RunManifest.SUBMISSIONS)
                 || run.manifest().engine().equals(RunManifest.IMPORTED)
-                || leading.orElseThrow().values().size() > MarkStyle.MAX_ALTERNATIVES
+                || nodes().orElseThrow().values().size() > MarkStyle.MAX_ALTERNATIVES
                 || hasChallenges();
     }
 
@@ -146,18 +125,14 @@ public record Variation(
                 || cells().stream().anyMatch(cell -> cell.status() == CellStatus.NOT_HANDED_IN);
     }
 
-    /** The varying parameters, without the leading one and repetitions. */
-    public List<Parameter> settings() {
-        return varying.stream()
-                .filter(it -> !it.repeats() && leading.filter(it::equals).isEmpty())
-                .toList();
-    }
-
-    /** The labels without the leading parameter and repetitions, by id. */
+    /** The labels without the node and repetitions, by id. */
     public Map<String, String> questions() {
+        List<Parameter> settings = varying.stream()
+                .filter(it -> !it.repeats() && !it.name().equals(NODE))
+                .toList();
         return cells().stream().allMatch(cell -> cell.engine().equals(RunManifest.IMPORTED))
                 ? cells().stream().collect(toMap(CellRecord::id, Variation::askedAlike))
-                : labels(cells(), settings(), Variation::workload);
+                : labels(cells(), settings, Variation::workload);
     }
 
     /**

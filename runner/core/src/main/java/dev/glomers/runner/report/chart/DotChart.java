@@ -99,7 +99,7 @@ public record DotChart(ChartView view, Metric metric, Axis axis) {
         List<PointPanel.Line> limits = Numbers.limits(cells, metric).stream()
                 .filter(limit ->
                         limit > axis.scale().low() && limit <= axis.scale().high())
-                .map(limit -> new PointPanel.Line(false, limit, "limit", false))
+                .map(limit -> new PointPanel.Line(false, limit, "limit"))
                 .toList();
         Axis across = new Axis(SettingWords.axis(by.name()), Scale.linear(Collections.max(numbers)));
         return new PointPanel(title, HEIGHT, across, axis, layers, limits, List.of());

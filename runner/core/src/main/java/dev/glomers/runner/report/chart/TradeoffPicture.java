@@ -16,28 +16,21 @@ import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Metric;
-import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.report.analysis.TunedRun;
 import dev.glomers.runner.report.chart.Figure.Picture;
 import dev.glomers.runner.report.effects.Sample;
 import dev.glomers.runner.report.format.Bound;
 import dev.glomers.runner.report.format.Numbers;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * One metric against another, with a point for each setting that {@code tune} found.
- * It also shows the limits and the published results of their cells.
+ * It also shows the limits of their cells.
  */
 public final class TradeoffPicture {
-    private static final List<Metric> LATENCIES = List.of(
-            Metric.STABLE_P50, Metric.STABLE_P95, Metric.STABLE_MAX, Metric.OP_P50, Metric.OP_P95, Metric.OP_MAX);
-    private static final String HEADING = "The trade-off";
     private static final int HEIGHT = 230;
     private static final int MAX_NAMED = 12;
 
@@ -55,42 +48,42 @@ public final class TradeoffPicture {
         }
     }
 
-    private final RunManifest manifest;
     private final Metric x;
     private final Metric y;
     private final List<Rival> rivals;
-    private final List<Line> lines = new ArrayList<>();
-    private final List<Point> stars = new ArrayList<>();
+    private final List<Line> lines;
 
-    private TradeoffPicture(RunManifest manifest, List<Rival> all, Metric x, Metric y) {
-        this.manifest = manifest;
+    private TradeoffPicture(List<Rival> all, Metric x, Metric y) {
         this.x = x;
         this.y = y;
         this.rivals = all.stream()
                 .filter(rival -> !rival.tests().figures(x).isEmpty()
                         && !rival.tests().figures(y).isEmpty())
                 .toList();
-        addBounds();
+        this.lines = rivals.stream()
+                .flatMap(rival -> rival.tests().first().expectations().stream())
+                .flatMap(expectation -> Bound.of(expectation).stream())
+                .filter(bound -> (bound.metric() == x || bound.metric() == y) && !isFar(bound))
+                .distinct()
+                .map(bound -> new Line(bound.metric() == x, bound.value(), bound.text()))
+                .toList();
     }
 
-    /** What {@code tune} minimized, against the metrics with limits and the latencies. */
-    public static Optional<Figure> of(TunedRun tuned, Function<CellRecord, String> addresses) {
+    /** What {@code tune} minimized, against each metric with a limit. */
+    public static List<Figure> of(TunedRun tuned, Function<CellRecord, String> addresses) {
         List<Rival> rivals = tuned.settings().stream()
                 .map(setting -> new Rival(tuned.name(setting), setting, addresses.apply(setting.first())))
                 .toList();
-        List<Metric> metrics = Stream.concat(tuned.metrics().stream(), LATENCIES.stream())
-                .distinct()
-                .toList();
-
-        Map<String, Picture> choices = new LinkedHashMap<>();
+        List<Metric> metrics = tuned.metrics().stream().distinct().toList();
+        List<Figure> figures = new ArrayList<>();
         for (Metric across : metrics.subList(1, metrics.size())) {
-            TradeoffPicture tradeoff = new TradeoffPicture(tuned.run().manifest(), rivals, across, metrics.get(0));
+            TradeoffPicture tradeoff = new TradeoffPicture(rivals, across, metrics.get(0));
             if (!tradeoff.rivals.isEmpty()) {
-                String file = choices.isEmpty() ? "report-tradeoff.svg" : "";
-                choices.put(across.words(), tradeoff.picture(file));
+                String id = figures.isEmpty() ? "tradeoff" : "tradeoff-" + across.label();
+                figures.add(new Figure(id, tradeoff.picture("report-" + id + ".svg")));
             }
         }
-        return choices.isEmpty() ? Optional.empty() : Optional.of(new Figure("tradeoff", HEADING, "against", choices));
+        return figures;
     }
 
     private boolean isFar(Bound bound) {
@@ -113,11 +106,7 @@ public final class TradeoffPicture {
         List<Point> frontier = frontier();
         List<Layer> layers = new ArrayList<>(List.of(new Layer(Layer.Kind.FRONTIER, -1, "", frontier)));
         rivals.forEach(rival -> layers.add(Layer.marks(0, "", List.of(point(rival)))));
-        List<Chart.Entry> legend = new ArrayList<>(List.of(new Chart.Entry(MarkStyle.ofAlternative(0), "candidates")));
-        if (!stars.isEmpty()) {
-            layers.add(Layer.marks(legend.size(), "", stars));
-            legend.add(new Chart.Entry(MarkStyle.PUBLISHED, "published by others"));
-        }
+        List<Chart.Entry> legend = List.of(new Chart.Entry(MarkStyle.ofAlternative(0), "candidates"));
         List<PointPanel.Name> names = rivals.size() > MAX_NAMED
                 ? List.of()
                 : rivals.stream()
@@ -127,7 +116,7 @@ public final class TradeoffPicture {
         Axis upwards = new Axis(Numbers.nameWithUnit(y), Scale.over(measurements(false), false));
         PointPanel panel = new PointPanel("", HEIGHT, across, upwards, layers, lines, names);
         Chart chart = Chart.of(y.words() + " against " + x.words(), legend, List.of(panel));
-        return new Picture(file, HEADING, chart, caption(frontier.size() > 1));
+        return new Picture(file, "The trade-off with the " + x.words(), chart, caption(frontier.size() > 1));
     }
 
     /** The Pareto frontier: the points of the valid rivals that no other valid rival dominates. */
@@ -153,51 +142,14 @@ public final class TradeoffPicture {
     private List<Double> measurements(boolean across) {
         List<Double> measurements = new ArrayList<>();
         rivals.forEach(rival -> measurements.add(rival.value(across ? x : y)));
-        stars.forEach(star -> measurements.add(across ? star.x() : star.y()));
         lines.stream().filter(line -> line.upright() == across).forEach(line -> measurements.add(line.at()));
         return measurements;
-    }
-
-    /** The limits and published results for the two metrics, each once. */
-    private List<Bound> bounds() {
-        Stream<Optional<Bound>> limits = rivals.stream()
-                .flatMap(rival -> rival.tests().first().expectations().stream())
-                .map(Bound::of);
-        Stream<Optional<Bound>> published = manifest.plan().stream()
-                .flatMap(planned -> manifest.comparableRecords(planned).stream())
-                .map(Bound::of);
-        return Stream.concat(limits, published)
-                .flatMap(Optional::stream)
-                .filter(bound -> bound.metric() == x || bound.metric() == y)
-                .distinct()
-                .toList();
-    }
-
-    /** Adds published results with both metrics as stars. Other results, and limits, are lines. */
-    private void addBounds() {
-        List<Bound> bounds = bounds();
-        for (Bound bound : bounds) {
-            boolean isAcross = bound.metric() == x;
-            Optional<Bound> other = bounds.stream()
-                    .filter(it -> bound.isPublished() && it.by().equals(bound.by()) && it.metric() != bound.metric())
-                    .findFirst();
-            if (isFar(bound) || other.filter(this::isFar).isPresent()) {
-                continue;
-            }
-            if (other.isEmpty()) {
-                lines.add(new Line(isAcross, bound.value(), bound.text(), bound.isPublished()));
-            } else if (isAcross) {
-                String words = bound.words() + ", " + other.get().words();
-                stars.add(new Point(bound.value(), other.get().value(), false, words, CellReference.NONE));
-            }
-        }
     }
 
     private String caption(boolean hasFrontier) {
         return Figure.sentences(
                 (y.lessIsBetter() ? "Lower" : "Upper") + (x.lessIsBetter() ? " left" : " right") + " is better.",
                 hasFrontier ? "The dotted line is the Pareto frontier." : "",
-                rivals.stream().allMatch(Rival::hasPassed) ? "" : "Hollow marks missed an expectation with some seed.",
-                lines.stream().anyMatch(Line::published) ? "Finely dotted lines are published results." : "");
+                rivals.stream().allMatch(Rival::hasPassed) ? "" : "Hollow marks missed an expectation with some seed.");
     }
 }

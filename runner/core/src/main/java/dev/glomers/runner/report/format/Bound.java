@@ -1,16 +1,14 @@
 package dev.glomers.runner.report.format;
 
-import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
-import dev.glomers.runner.archive.RunManifest.PublishedRecord;
 import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A limit, or a published result with its author.  */
-public record Bound(Metric metric, double value, String text, String by) {
+/** The limit of an expectation, in the unit of its metric. */
+public record Bound(Metric metric, double value, String text) {
     /** Bounds beyond this multiple of the greatest measurement would squeeze a chart, so it leaves them out. */
     private static final double FAR_OUT = 2;
 
@@ -33,16 +31,7 @@ public record Bound(Metric metric, double value, String text, String by) {
         double value = new BigDecimal(limit.group(1))
                 .multiply(BigDecimal.valueOf(scale))
                 .doubleValue();
-        return Metric.of(expectation.metric()).map(it -> new Bound(it, value, text, ""));
-    }
-
-    public static Optional<Bound> of(PublishedRecord result) {
-        String text = UnitFormat.threeDigits(result.value()) + " by " + result.by();
-        return Metric.of(result.metric()).map(it -> new Bound(it, result.value(), text, result.by()));
-    }
-
-    public boolean isPublished() {
-        return !by.isEmpty();
+        return Metric.of(expectation.metric()).map(it -> new Bound(it, value, text));
     }
 
     public boolean isFar(double greatest) {
@@ -54,10 +43,5 @@ public record Bound(Metric metric, double value, String text, String by) {
         return value == 0 || measurement == value
                 ? ""
                 : Numbers.percent(Math.abs(measurement - value) / value) + (measurement > value ? " above" : " below");
-    }
-
-    /** A published result: {@code msgs-per-op 7.75 by teivah/gossip-glomers}. */
-    public String words() {
-        return "%s %s by %s".formatted(metric.label(), Numbers.withUnit(metric, value), by);
     }
 }

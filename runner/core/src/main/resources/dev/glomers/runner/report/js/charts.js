@@ -1,5 +1,4 @@
-// Charts come drawn. This adds a tip at the pointer, keys that go from mark to mark, a legend that hides, and a choice among
-// the drawings of a figure.
+// Charts come drawn. This adds a tip at the pointer, keys that go from mark to mark, and a legend that hides.
 
 /** How far from a mark the pointer still means it, in pixels. */
 const NEAR = 24;
@@ -118,13 +117,5 @@ function startCharts() {
   for (const chart of document.querySelectorAll(".chart")) {
     chart.querySelectorAll(".panels").forEach(startPanels);
     chart.querySelectorAll(".keys > [data-s]").forEach(key => startKey(key, chart));
-  }
-  for (const figure of document.querySelectorAll("figure")) {
-    const charts = [...figure.querySelectorAll(":scope > .chart")], controls = figure.querySelector(":scope > .controls");
-    if (charts.length < 2) continue;
-    controls.append(choice(controls.dataset.label, charts.map(({dataset: {name}}) => [name, name]), charts[0].dataset.name, name => {
-      charts.forEach(chart => { chart.hidden = chart.dataset.name !== name; });
-    }));
-    controls.hidden = false;
   }
 }

@@ -7,7 +7,6 @@ import dev.glomers.checkers.drawing.PointPanel;
 import dev.glomers.checkers.drawing.PointPanel.Point;
 import dev.glomers.runner.archive.CellDetail.TimeSeries;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,8 +19,7 @@ final class TimeSeriesPictureTest {
                 new TimeSeries.Curve("read", "ok", 30 + last, List.of(0.1), List.of(1.0), List.of(10, 10, 10, last));
         Figure rate = TimeSeriesPicture.of(new TimeSeries(seconds, 1, List.of(), List.of(curve)))
                 .get(1);
-        PointPanel panel = (PointPanel)
-                Objects.requireNonNull(rate.choices().get("")).chart().panels().get(0);
+        PointPanel panel = (PointPanel) rate.picture().chart().panels().get(0);
         List<Point> drawn = panel.layers().stream()
                 .filter(layer -> layer.kind() == Layer.Kind.CURVE)
                 .findFirst()
