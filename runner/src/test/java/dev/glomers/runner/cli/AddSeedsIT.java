@@ -63,7 +63,7 @@ final class AddSeedsIT {
             """;
 
     private static final String MORE_MESSAGES =
-            "(?s).*✗ regression [^\n]*messages per operation[^\n]*\\s+in the matrix.*";
+            "(?s).*✗ regression [^\n]*messages per operation[^\n]*\\s+in \\d+ configurations.*";
 
     @TempDir
     private Path folder = Path.of("");

@@ -67,11 +67,13 @@ public record HistoryScreen(Terminal terminal, History history) {
             List<AnswerTable.Entry> entries = new ArrayList<>();
             for (Metric metric : metrics) {
                 for (String id : configurations) {
-                    Sample sample = Alternative.sample(run.repeats(id), metric);
+                    Sample sample = run.shown(id, metric);
+                    boolean hasFailed = sample.size()
+                            > Alternative.sample(run.repeats(id), metric).size();
                     MetricChange change = changes.get(List.of(index, id, metric));
                     entries.add(new AnswerTable.Entry(
                             Numbers.figure(metric, sample.size() == 0 ? null : sample.mean(), List.of(0.0)),
-                            StatusMark.GOOD,
+                            hasFailed ? StatusMark.ofAll(run.repeats(id)) : StatusMark.GOOD,
                             change == null ? "" : change.brief(),
                             false,
                             sample.size() == 0 ? 0 : sample.mean()));

@@ -71,8 +71,9 @@ public record RunScreen(Terminal terminal, Run run) {
         List<String> answer = answer(room);
         int spare = room - answer.size();
 
-        boolean isAnswerLast = isAnswerLast();
-        if (isAnswerLast) {
+        boolean isAnswerLast = isAnswerLast() || hasComparison();
+        if (isAnswerLast && run.cells().stream().anyMatch(RunScreen::hasProblem)) {
+            terminal.println();
             printFailures(scenarios);
         }
         if (spare > 1 || isAnswerLast) {
@@ -165,14 +166,18 @@ public record RunScreen(Terminal terminal, Run run) {
         return answer instanceof CaseAnswer ofCase && ofCase.summary().isChosen();
     }
 
-    private List<String> answer(int room) {
-        List<Answer> answers = Answer.of(Variation.of(run));
-        // A solver with two programs for one challenge still asks for the verdict of each challenge.
-        if (answers.stream()
+    /** A solver with two programs for one challenge still asks for the verdict of each challenge, and for no comparison. */
+    private boolean hasComparison() {
+        return Answer.of(Variation.of(run)).stream()
                 .flatMap(answer -> answer.cells().stream())
-                .allMatch(cell -> OwnNodes.isVariant(cell.parameters()))) {
+                .anyMatch(cell -> !OwnNodes.isVariant(cell.parameters()));
+    }
+
+    private List<String> answer(int room) {
+        if (!hasComparison()) {
             return tests(room);
         }
+        List<Answer> answers = Answer.of(Variation.of(run));
         List<String> lines = new ArrayList<>();
         List<Answer> shown = new ArrayList<>();
         for (Answer answer : answers) {

@@ -11,6 +11,7 @@ import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.analysis.Dimension;
 import dev.glomers.runner.report.effects.ComparisonFamily;
 import dev.glomers.runner.report.effects.MetricChange;
+import dev.glomers.runner.report.effects.Sample;
 import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.report.format.SettingWords;
@@ -19,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleUnaryOperator;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -189,13 +191,15 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
             figures += " from " + range(change.from().index(), change.to().index());
         }
         if (picksWorst()) {
-            return worst(change, where, figures);
+            Finding worst = worst(change, where, figures);
+            return new Finding(worst.text() + beyond(change), worst.isOpen());
         }
         String verb = judged.isClear() || judged.isOpen()
                 ? (verb(judged) + " " + factor(judged)).strip()
                 : "showed no clear change";
         return new Finding(
-                verb + where + " (" + figures + growth(change) + bound(judged) + turningPoint(change) + ")",
+                verb + where + " (" + figures + growth(change) + bound(judged) + turningPoint(change) + ")"
+                        + beyond(change),
                 judged.isOpen());
     }
 
@@ -302,5 +306,17 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
                         .allMatch(end -> it.changeFrom(end, metric, family).isClear()))
                 .map(it -> ", but " + Numbers.mean(metric, it.mean(metric)) + " with " + axis.words(it.index()))
                 .collect(joining());
+    }
+
+    /** The worst mean among the values that are not compared because their tests have failed. */
+    private String beyond(Change change) {
+        Function<Alternative, Optional<Double>> mean = it -> Sample.meanOf(it.cells(), metric);
+        return change.contest().alternatives().stream()
+                .filter(it ->
+                        !it.has(metric) && it.failures() > 0 && mean.apply(it).isPresent())
+                .max(comparingDouble(it -> mean.apply(it).orElseThrow() * (metric.lessIsBetter() ? 1 : -1)))
+                .map(it -> " where the tests are valid, and was "
+                        + Numbers.mean(metric, mean.apply(it).orElseThrow()) + " with " + axis.words(it.index()))
+                .orElse("");
     }
 }

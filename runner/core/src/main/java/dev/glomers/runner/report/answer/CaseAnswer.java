@@ -92,18 +92,14 @@ public record CaseAnswer(CaseSummary summary, List<Contest> contests, Comparison
         if (summary.by().isNumeric()) {
             sentences.addAll(new Thresholds(summary.by(), contests).sentences());
         } else {
-            Shortfalls.survivors(cells()).ifPresent(sentences::add);
+            Shortfalls.survivors(summary).ifPresent(sentences::add);
             sentences.addAll(Shortfalls.sentences(cells()));
         }
-        summary.metrics().forEach(metric -> sentences.addAll(sentencesAbout(metric)));
+        summary.metrics().forEach(metric -> findings(metric).forEach(it -> sentences.add(it.text())));
         if (picksBest() && summary.isChosen() && !summary.by().isNumeric()) {
             new Tradeoffs(contests, summary.metrics()).sentence().ifPresent(sentences::add);
         }
         return sentences;
-    }
-
-    public List<String> sentencesAbout(Metric metric) {
-        return findings(metric).stream().map(Finding::text).toList();
     }
 
     private List<Finding> findings(Metric metric) {

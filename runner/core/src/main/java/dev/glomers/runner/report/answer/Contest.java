@@ -44,7 +44,7 @@ public record Contest(Map<Dimension, Integer> setting, List<Alternative> alterna
                 .toList();
     }
 
-    private static Contest of(List<CellRecord> cells, Dimension axis, List<Dimension> others) {
+    static Contest of(List<CellRecord> cells, Dimension axis, List<Dimension> others) {
         Map<Dimension, Integer> setting = new LinkedHashMap<>();
         others.forEach(other -> setting.put(other, other.indexOf(cells.get(0))));
         Map<Integer, List<CellRecord>> byValue = CellGroup.by(cells, axis::indexOf);

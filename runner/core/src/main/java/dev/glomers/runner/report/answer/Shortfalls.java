@@ -7,6 +7,8 @@ import dev.glomers.checkers.text.Plural;
 import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.report.analysis.CaseSummary;
+import dev.glomers.runner.report.analysis.Dimension;
 import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.report.format.SafeText;
 import dev.glomers.runner.report.format.SettingWords;
@@ -23,29 +25,30 @@ final class Shortfalls {
 
     private Shortfalls() {}
 
-    private static Map<String, List<CellRecord>> byDesign(List<CellRecord> cells) {
-        List<String> designAxes = Axes.ofDesigns(cells);
-        return CellGroup.by(Axes.sorted(cells, designAxes), cell -> Axes.label(cell, designAxes));
-    }
-
-    /** {@code star and tree pass all their tests.} Empty unless other designs fall short. */
-    static Optional<String> survivors(List<CellRecord> cells) {
-        List<Alternative> designs = new ArrayList<>();
-        byDesign(cells).forEach((name, tests) -> designs.add(new Alternative(designs.size(), name, tests)));
-        List<String> passing = designs.stream()
+    /** {@code star and tree pass all their tests.} Without designs, it names values of the axis. Empty unless others fall short. */
+    static Optional<String> survivors(CaseSummary summary) {
+        Dimension axis = summary.designs().orElse(summary.by());
+        List<Alternative> values = Contest.of(summary.cells(), axis, List.of()).alternatives();
+        List<Integer> passing = values.stream()
                 .filter(Alternative::passes)
-                .map(Alternative::name)
+                .map(Alternative::index)
                 .toList();
-        return passing.isEmpty() || designs.stream().noneMatch(Alternative::fallsShort)
-                ? Optional.empty()
-                : Optional.of(Enumeration.some(passing, 4)
-                        + (passing.size() == 1 ? " passes all its tests." : " pass all their tests."));
+        if (passing.isEmpty() || !summary.isComparable() || values.stream().noneMatch(Alternative::fallsShort)) {
+            return Optional.empty();
+        }
+        List<String> names = passing.stream().map(axis.labels()::get).toList();
+        return Optional.of(
+                summary.designs().isEmpty()
+                        ? "All tests with " + axis.words(passing) + " pass."
+                        : Enumeration.some(names, 4)
+                                + (names.size() == 1 ? " passes all its tests." : " pass all their tests."));
     }
 
     /** {@code naive fails in 4 of 6 tests with kills or partitions.} Designs that fare alike share a sentence. */
     static List<String> sentences(List<CellRecord> cells) {
         Map<Shortfall, List<String>> names = new LinkedHashMap<>();
-        byDesign(cells)
+        List<String> designAxes = Axes.ofDesigns(cells);
+        CellGroup.by(Axes.sorted(cells, designAxes), cell -> Axes.label(cell, designAxes))
                 .forEach((name, tests) -> of(tests)
                         .forEach(it -> names.computeIfAbsent(it, any -> new ArrayList<>())
                                 .add(name)));

@@ -1,18 +1,25 @@
 package dev.glomers.runner.report.answer;
 
+import static java.util.stream.Collectors.summarizingDouble;
+
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.support.Enumeration;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.report.analysis.Dimension;
 import dev.glomers.runner.report.analysis.Parameter;
+import dev.glomers.runner.report.effects.ChangeRule;
 import dev.glomers.runner.report.effects.Sample;
 import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.report.format.StatusMark;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -146,10 +153,40 @@ record TableLayout(CaseAnswer answer) {
             notes.add(
                     "An outage is 1 s or more in which no node serves a request. For failover, see recovers.majority.");
         }
+        if (answer.summary().metrics().contains(Metric.SERVED_FRACTION)
+                && means(Metric.OPS).getMin() < 0.8 * means(Metric.OPS).getMax()) {
+            notes.add("In some configurations, clients sent far fewer requests, so see the metric throughput too.");
+        }
+        if (answer.summary().metrics().stream()
+                .anyMatch(it -> ChangeRule.isLatency(it) && means(it).getMin() < 1)) {
+            notes.add("Latencies that differ by less than 1 ms count as level.");
+        }
+        answer.summary()
+                .designs()
+                .map(this::untouched)
+                .filter(names -> !names.isEmpty())
+                .ifPresent(names -> notes.add("No fault met a message of " + Enumeration.and(names) + "."));
         if (waitsInLine && hasMeanBelow(HELD_LATENCIES, Metric.OP_P50, Metric.OP_P95, Metric.OP_P99, Metric.OP_MAX)) {
             notes.add("Operation latency includes waits behind other messages, unless overtaking is on.");
         }
         return String.join(" ", notes);
+    }
+
+    private DoubleSummaryStatistics means(Metric metric) {
+        return CellGroup.of(answer.cells()).stream()
+                .flatMap(group -> Sample.meanOf(group.cells(), metric).stream())
+                .collect(summarizingDouble(it -> it));
+    }
+
+    /** The designs that had faults, all of which met nothing. */
+    private List<String> untouched(Dimension designs) {
+        Map<String, Boolean> isUntouched = new LinkedHashMap<>();
+        for (CellRecord cell : answer.cells()) {
+            cell.faultEffects()
+                    .forEach(it -> isUntouched.merge(designs.label(cell), it.metNothing(), Boolean::logicalAnd));
+        }
+        isUntouched.values().removeIf(it -> !it);
+        return List.copyOf(isUntouched.keySet());
     }
 
     /** Whether the table has a latency of fewer hops, which the order of messages in Maelstrom's network explains. */

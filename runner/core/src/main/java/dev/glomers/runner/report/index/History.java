@@ -8,6 +8,8 @@ import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunClock;
 import dev.glomers.runner.report.analysis.CaseSummary;
 import dev.glomers.runner.report.analysis.Variation;
+import dev.glomers.runner.report.answer.Alternative;
+import dev.glomers.runner.report.effects.Sample;
 import dev.glomers.runner.report.format.ProvenanceLines;
 import dev.glomers.runner.report.format.SafeText;
 import java.util.ArrayList;
@@ -47,6 +49,12 @@ public record History(List<Entry> runs) {
 
         public List<CellRecord> repeats(String configuration) {
             return configurations.getOrDefault(configuration, List.of());
+        }
+
+        /** The values that are judged, or else what the failed tests have measured. */
+        public Sample shown(String configuration, Metric metric) {
+            Sample judged = Alternative.sample(repeats(configuration), metric);
+            return judged.size() > 0 ? judged : Sample.of(repeats(configuration), metric);
         }
 
         /** The commit and the user's label, or else the run's id. */

@@ -4,7 +4,6 @@ import dev.glomers.checkers.drawing.MarkStyle;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.analysis.CaseSummary;
-import dev.glomers.runner.report.answer.Alternative;
 import dev.glomers.runner.report.chart.ChartView;
 import dev.glomers.runner.report.chart.ExplorerData;
 import dev.glomers.runner.report.effects.MetricChange;
@@ -98,7 +97,7 @@ public record HistoryChart(History history, List<RunStep> steps) {
         StringBuilder signs = new StringBuilder();
         for (String id : configurations.stream().map(CellGroup::id).toList()) {
             for (int run : shown) {
-                samples.add(Alternative.sample(history.runs().get(run).repeats(id), metric));
+                samples.add(history.runs().get(run).shown(id, metric));
                 MetricChange change = changes.get(List.of(run, id, metric));
                 signs.append(change == null ? " " : ExplorerData.sign(change));
             }

@@ -1,4 +1,4 @@
-/** The parts of the archive's index: the matrix and the leading table of an experiment, and its metrics over its runs. */
+/** The parts of the archive's index: the answer of an experiment, and its metrics over its runs. */
 @NullMarked
 package dev.glomers.runner.report.index;
 

@@ -86,7 +86,7 @@ function ratioText(point, reference) {
 }
 
 /** The numbers of the chart, with a row for each value of its axis and a column for each line. */
-function numbersOf({by, lines, panels, points, metric}) {
+function numbersOf({by, lines, panels, points, metric, against}) {
   const columns = new Map();
   for (const point of points) {
     const name = [lines?.labels[point.line], panels?.labels[point.panel]].filter(Boolean).join(", ") || metric.title;
@@ -97,10 +97,14 @@ function numbersOf({by, lines, panels, points, metric}) {
   const hasMean = point => point && point.mean !== null;
   const entry = (line, step) => {
     const point = line[step];
-    if (!hasMean(point)) return element("td", {}, point?.dots.some(dot => dot.hasFailed) ? "✗" : NOTHING);
+    if (!hasMean(point)) {
+      const failed = point?.dots.some(dot => dot.hasFailed) ? point.dots : [];
+      return element("td", {}, failed.length ? `✗ ${shown(failed.reduce((sum, dot) => sum + dot.value, 0) / failed.length)}` : NOTHING);
+    }
     const reference = isHistory ? point.change !== " " && line.slice(0, step).findLast(hasMean) : line.find(hasMean);
     return element("td", {}, element("span", {}, shown(point.mean, metric.unit === "count" ? "" : metric.unit)), " ",
-      element("small", {}, point.margin === null ? "" : `± ${shown(point.margin)}`), " ", element("b", {}, ratioText(point, reference)));
+      element("small", {}, point.margin === null ? "" : `± ${shown(point.margin)}`), " ", element("b", {}, ratioText(point, reference)),
+      against ? ` against ${shown(point.across)}` : "");
   };
   const heading = (scope, text) => element("th", {scope}, text);
   const rows = by.labels.map((label, step) => element("tr", {}, heading("row", label), ...[...columns.values()].map(line => entry(line, step))));
@@ -129,6 +133,7 @@ function startDots(svg, status) {
 function explanationOf(view, dotName) {
   if (view.values.length === 0) return "No test has measured this metric with these values.";
   return `A dot is one ${dotName}, and opens it.`
+    + (view.against ? ` The dots of a configuration all stand at its mean of ${view.against.name}.` : "")
     + (view.points.some(point => point.margin !== null) ? " Bars are 95 % confidence intervals of the means, dotted if cut off. Differences are judged seed by seed, with at least 99 % confidence." : "")
     + (view.limits.length > 0 ? ` Limit: ${view.limits.map(limit => shown(limit)).join(", ")}.` : "");
 }

@@ -72,7 +72,7 @@ function frameOfMetric(panel, view, scale, width, points) {
   // The axis has the ticks, and between them an unlabelled step for each configuration.
   const numbers = [...ticks.slice(0, -1), ...points.map(point => point.across), ticks.at(-1)];
   const values = [...ticks.slice(0, -1).map(tick => shown(tick)), ...points.map(() => ""), shown(ticks.at(-1))];
-  const frame = frameOfNumbers(panel, {by: {numbers, values, title: `mean ${view.against.title}`}}, scale, width);
+  const frame = frameOfNumbers(panel, {by: {numbers, values, title: `${view.against.title}, mean of the repeats`}}, scale, width);
   const stepOf = (step, line) => ticks.length - 1 + points.findIndex(point => point.step === step && point.line === line);
   const place = (step, line, value, shift) => frame.place(stepOf(step, line), line, value, shift);
   for (const point of points) {

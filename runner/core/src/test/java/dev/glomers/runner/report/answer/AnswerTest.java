@@ -154,6 +154,17 @@ final class AnswerTest {
     }
 
     @Test
+    void theFigureOfAFaultThatBreaksTheTestsIsNotLeftOutOfTheSentence() {
+        List.of("none", "pause").forEach(fault -> addSteady("raft", "nemesis=" + fault, 2));
+        addSteady("raft", "nemesis=kill", 9);
+        lastRepeats().forEach(cell -> cell.ended(CellStatus.INVALID, 1, "Lost 1 element."));
+        choose("nemesis", Metric.MSGS_PER_OP);
+
+        assertSays("All tests with no faults or pauses pass.");
+        assertSays("(at worst 2 → 2) where the tests are valid, and was 9 with kills.");
+    }
+
+    @Test
     void aCurveWithAKneeGetsNoFactorPerDoubling() {
         addSteady("tree", "node-count=2", 40);
         addSteady("tree", "node-count=4", 40);
@@ -220,7 +231,7 @@ final class AnswerTest {
 
         assertSentences(
                 "The tests are valid up to 20 ms of latency (not with 90 in 1 of 3 tests).",
-                "From 10 to 20 ms of latency, the messages per operation rose 2 × (10 → 20).");
+                "From 10 to 20 ms of latency, the messages per operation rose 2 × (10 → 20) where the tests are valid, and was 90 with 90 ms of latency.");
         assertEquals("✗ 90 ms of latency: ✗ 90 1/3 not valid", rows().get(2));
     }
 

@@ -79,7 +79,7 @@ final class ScopeChangeTest {
             for (Format format : List.of(Format.TEXT, Format.MARKDOWN, Format.HTML)) {
                 assertTrue(
                         report.as(format).contains("✗ regression")
-                                && report.as(format).contains("the matrix"),
+                                && report.as(format).contains("12 configurations"),
                         report.as(format));
             }
             assertTrue(report.as(Format.CSV).matches("(?s).*,\\*,,op-latency.p95,[^\n]*,worse,true,.*"));
@@ -97,7 +97,8 @@ final class ScopeChangeTest {
     void aRegressionInOneSettingFailsTheGateAlthoughTheMeanHidesIt() {
         Run base = run(SIMULATOR, 5, SHARED, (setting, repeat) -> about(100));
         Run other = run(SIMULATOR, 5, SHARED, (setting, repeat) -> about(setting == 0 ? 130 : 100));
-        assertEquals(List.of("latency=10,rate=0: REGRESSION", "the matrix: NEGLIGIBLE"), rows(compare(base, other)));
+        assertEquals(
+                List.of("latency=10,rate=0: REGRESSION", "12 configurations: NEGLIGIBLE"), rows(compare(base, other)));
         assertEquals(1, gate(base, other).regressions());
     }
 
@@ -120,8 +121,8 @@ final class ScopeChangeTest {
     @Test
     void theSameRuleJudgesTwoEngines() {
         Run maelstrom = run(MAELSTROM, 3, SHARED, (setting, repeat) -> about(60 * (setting + 1)));
-        assertEquals(List.of("the matrix: DIFFERENT"), rows(compare(maelstrom, noisy(3, SHARED, 1.2))));
-        assertEquals(List.of("the matrix: CLOSE"), rows(compare(maelstrom, noisy(3, SHARED, 1))));
-        assertEquals(List.of("the matrix: UNDECIDED"), rows(compare(maelstrom, noisy(1, SHARED, 1.2))));
+        assertEquals(List.of("12 configurations: DIFFERENT"), rows(compare(maelstrom, noisy(3, SHARED, 1.2))));
+        assertEquals(List.of("12 configurations: CLOSE"), rows(compare(maelstrom, noisy(3, SHARED, 1))));
+        assertEquals(List.of("12 configurations: UNDECIDED"), rows(compare(maelstrom, noisy(1, SHARED, 1.2))));
     }
 }
