@@ -7,7 +7,6 @@
 @import dev.glomers.runner.report.FailedTests
 @import dev.glomers.runner.report.FaultTable
 @import dev.glomers.runner.report.RunConclusion
-@import dev.glomers.runner.report.chart.Figure.Picture
 @import dev.glomers.runner.report.chart.Figure
 @import dev.glomers.runner.report.format.Markdown
 @import dev.glomers.runner.report.RunWarnings
@@ -127,7 +126,7 @@ $unsafe{page.legend()}
 
 
 @endif
-@for(Picture picture : page.figures().stream().map(Figure::picture).toList())
+@for(Figure picture : page.figures())
 ## ${picture.heading()}
 
 ![${picture.chart().title()}]($unsafe{picture.file()})

@@ -127,6 +127,18 @@ public enum Metric {
         return this == DOWNTIME || this == LONGEST_OUTAGE || this == TIME_TO_RECOVER || this == INFO_FRACTION;
     }
 
+    /** What readers most often take the metric for, although it is not; may be empty. A table of the metric says so. */
+    public String caveat() {
+        return switch (this) {
+            case OK_FRACTION -> "A cas that finds another value is no success, but served-fraction counts it.";
+            case SERVED_FRACTION -> "Clients that wait send fewer requests, which only throughput shows.";
+            case THROUGHPUT -> "Throughput is not capacity, since clients keep to the option rate.";
+            case DOWNTIME, LONGEST_OUTAGE ->
+                "An outage is 1 s or more in which no node serves a request. For failover, see recovers.majority.";
+            default -> "";
+        };
+    }
+
     /** The keys that lead to the value in results.edn; none if it is calculated. */
     public List<String> path() {
         return path.isEmpty() ? List.of() : List.of(path.split(" ", -1));

@@ -90,9 +90,7 @@ public record Page(
         Map<String, String> files = new TreeMap<>();
         comparisonsOfCases()
                 .forEach(answer -> files.put(chartFile(answer), chart(answer).file()));
-        figures.stream()
-                .map(Figure::picture)
-                .forEach(it -> files.put(it.file(), it.chart().file()));
+        figures.forEach(it -> files.put(it.file(), it.chart().file()));
         return files;
     }
 

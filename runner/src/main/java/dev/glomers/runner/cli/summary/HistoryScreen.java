@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.joining;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.cli.common.Terminal;
-import dev.glomers.runner.report.answer.Alternative;
 import dev.glomers.runner.report.answer.AnswerTable;
 import dev.glomers.runner.report.effects.MetricChange;
 import dev.glomers.runner.report.effects.Sample;
@@ -68,12 +67,11 @@ public record HistoryScreen(Terminal terminal, History history) {
             for (Metric metric : metrics) {
                 for (String id : configurations) {
                     Sample sample = run.shown(id, metric);
-                    boolean hasFailed = sample.size()
-                            > Alternative.sample(run.repeats(id), metric).size();
+
                     MetricChange change = changes.get(List.of(index, id, metric));
                     entries.add(new AnswerTable.Entry(
                             Numbers.figure(metric, sample.size() == 0 ? null : sample.mean(), List.of(0.0)),
-                            hasFailed ? StatusMark.ofAll(run.repeats(id)) : StatusMark.GOOD,
+                            run.hasFailed(id) ? StatusMark.ofAll(run.repeats(id)) : StatusMark.GOOD,
                             change == null ? "" : change.brief(),
                             false,
                             sample.size() == 0 ? 0 : sample.mean()));

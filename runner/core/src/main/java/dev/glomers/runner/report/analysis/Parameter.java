@@ -7,9 +7,7 @@ import dev.glomers.runner.report.format.Numbers;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * A parameter of a run's cells, such as the node count, with the values that it takes.
@@ -20,10 +18,9 @@ import java.util.Set;
 public record Parameter(String name, List<String> values, boolean numeric) {
 
     static Parameter over(List<CellRecord> cells, String name) {
-        Set<String> distinct = new LinkedHashSet<>();
-        cells.forEach(cell -> distinct.add(valueOf(cell, name)));
-        boolean numeric = distinct.stream().allMatch(Axes::isNumber);
-        List<String> values = new ArrayList<>(distinct);
+        List<String> values =
+                new ArrayList<>(CellGroup.by(cells, cell -> valueOf(cell, name)).keySet());
+        boolean numeric = values.stream().allMatch(Axes::isNumber);
         if (numeric) {
             values.sort(Comparator.comparing(BigDecimal::new));
         }

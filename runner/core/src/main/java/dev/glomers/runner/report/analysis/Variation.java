@@ -165,15 +165,9 @@ public record Variation(
     }
 
     public String groupLabel(CellGroup group) {
-        List<CellGroup> ofCase =
-                groups.stream().filter(it -> it.name().equals(group.name())).toList();
-        List<Parameter> telling = varying.stream()
-                .filter(it -> !it.repeats())
-                .filter(it ->
-                        ofCase.stream().anyMatch(other -> !it.of(other.first()).equals(it.of(group.first()))))
-                .toList();
-        String label = label(group.first(), telling);
-        return label.isEmpty() ? group.id() : label;
+        List<Parameter> telling = varying.stream().filter(it -> !it.repeats()).toList();
+        return labels(cells(), telling, any -> group.id())
+                .getOrDefault(group.first().id(), group.id());
     }
 
     private static String label(CellRecord cell, List<Parameter> telling) {

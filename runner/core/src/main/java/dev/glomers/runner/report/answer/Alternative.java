@@ -15,7 +15,7 @@ import java.util.List;
 public record Alternative(int index, String name, List<CellRecord> cells) {
 
     /** An unknown verdict or a failure of the engine shows no fault of the design. */
-    static boolean hasFailed(CellRecord cell) {
+    public static boolean hasFailed(CellRecord cell) {
         return CellGroup.wasTried(cell)
                 && !cell.hasEngineFailed()
                 && cell.status() != CellStatus.VALID

@@ -9,6 +9,7 @@ import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.analysis.Dimension;
+import dev.glomers.runner.report.effects.ChangeRule;
 import dev.glomers.runner.report.effects.ComparisonFamily;
 import dev.glomers.runner.report.effects.MetricChange;
 import dev.glomers.runner.report.effects.Sample;
@@ -32,7 +33,7 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
     /** Means have no single rate if they leave its curve by more than this share of their whole change. */
     private static final double MAX_BEND = 0.15;
 
-    /** A change or a bound beyond this factor reassures nobody, even if it may be chance. */
+    /** A change beyond this factor reassures nobody, even if it may be chance. */
     private static final double LARGE_FACTOR = 3;
 
     /** The change in one contest from its first value to its last number, or to its worst value. */
@@ -161,20 +162,19 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
         return change.exceedsThreshold() && change.isRise() == metric.lessIsBetter();
     }
 
-    private boolean isClearHarm(MetricChange change) {
-        return change.isClear() && isHarm(change);
-    }
-
-    /** Even an undecided change has a largest plausible size, which is often all that a reader needs. */
-    private String bound(MetricChange change) {
-        return change.uncertainty()
-                .filter(known -> change.isOpen() && known.estimate().isPresent())
-                .map(known -> change.isRise()
-                        ? known.interval().high()
-                        : -known.interval().low())
-                .filter(size -> size > 0 && size < (change.isRise() ? LARGE_FACTOR * change.after() : change.before()))
+    /** Even an undecided change has a largest plausible size. If that is large too, the range of the tests says more. */
+    private String bound(Change change) {
+        MetricChange judged = change.judged();
+        if (!judged.isOpen() || judged.repeats() < ChangeRule.FEWEST_REPEATS) {
+            return "";
+        }
+        Sample from = change.from().sample(metric);
+        return judged.interval()
+                .map(known -> judged.isRise() ? known.high() : -known.low())
+                .filter(size -> size > 0 && size < judged.before())
                 .map(size -> ", and the true means very likely differ by less than " + Numbers.mean(metric, size))
-                .orElse("");
+                .orElse(", while the tests with " + axis.words(change.from().index()) + " alone range from "
+                        + Numbers.figure(metric, from.min()) + " to " + Numbers.mean(metric, from.max()));
     }
 
     private Finding clause(Change change) {
@@ -198,7 +198,7 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
                 ? (verb(judged) + " " + factor(judged)).strip()
                 : "showed no clear change";
         return new Finding(
-                verb + where + " (" + figures + growth(change) + bound(judged) + turningPoint(change) + ")"
+                verb + where + " (" + figures + growth(change) + bound(change) + turningPoint(change) + ")"
                         + beyond(change),
                 judged.isOpen());
     }
@@ -215,30 +215,29 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
         String ratio = judged.hasRatio() ? ", " + judged.ratioText() : "";
         boolean isLarge =
                 Math.max(judged.before(), judged.after()) > LARGE_FACTOR * Math.min(judged.before(), judged.after());
-        if (!judged.isClear()
-                && !isLarge
-                && rankedBesideFirst(change.contest()).stream()
-                        .noneMatch(other ->
-                                isClearHarm(change(change.contest(), other).judged()))) {
+        boolean isAnyClear = rankedBesideFirst(change.contest()).stream()
+                .map(other -> change(change.contest(), other).judged())
+                .anyMatch(it -> it.isClear() && isHarm(it));
+        if (!isAnyClear && !isLarge) {
             return new Finding(
                     "did not get clearly worse under any"
                             + (axis.name().equals(Axes.NEMESIS) ? " fault" : " other value") + where + " (at worst "
                             + figures + ratio + ", under "
-                            + axis.words(change.to().index()) + bound(judged) + ")",
+                            + axis.words(change.to().index()) + bound(change) + ")",
                     judged.isOpen());
         }
-        String doubt = close.isEmpty() || !judged.isClear()
-                ? ""
-                : ", but not clearly more than under "
-                        + axis.words(
-                                close.stream().map(Alternative::index).sorted().toList());
+        List<Integer> worst = Stream.concat(
+                        Stream.of(change.to()), close.stream().filter(any -> judged.isClear()))
+                .map(Alternative::index)
+                .sorted()
+                .toList();
         boolean isOpen = judged.isOpen()
                 || close.stream()
                         .anyMatch(other ->
                                 change.to().changeFrom(other, metric, family).isOpen());
         return new Finding(
-                verb(judged) + " most under " + axis.words(change.to().index()) + where + " (" + figures + ratio + doubt
-                        + ")",
+                verb(judged) + " most under " + axis.words(worst) + where
+                        + (worst.size() > 1 ? ", in no clear order (at worst " : " (") + figures + ratio + ")",
                 isOpen);
     }
 

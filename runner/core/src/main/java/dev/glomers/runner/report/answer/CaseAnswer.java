@@ -91,6 +91,10 @@ public record CaseAnswer(CaseSummary summary, List<Contest> contests, Comparison
         List<String> sentences = new ArrayList<>();
         if (summary.by().isNumeric()) {
             sentences.addAll(new Thresholds(summary.by(), contests).sentences());
+            if (new TableLayout(this).flattersLimit()) {
+                sentences.add(
+                        "That is by Maelstrom's measure, which is too low here. With overtaking: true, a limit may fail sooner.");
+            }
         } else {
             Shortfalls.survivors(summary).ifPresent(sentences::add);
             sentences.addAll(Shortfalls.sentences(cells()));
@@ -98,6 +102,9 @@ public record CaseAnswer(CaseSummary summary, List<Contest> contests, Comparison
         summary.metrics().forEach(metric -> findings(metric).forEach(it -> sentences.add(it.text())));
         if (picksBest() && summary.isChosen() && !summary.by().isNumeric()) {
             new Tradeoffs(contests, summary.metrics()).sentence().ifPresent(sentences::add);
+        }
+        if (comparesDesigns() && summary.isChosen()) {
+            DesignOrder.otherDifference(contests, summary.metrics()).ifPresent(sentences::add);
         }
         return sentences;
     }

@@ -80,6 +80,12 @@ public record Contest(Map<Dimension, Integer> setting, List<Alternative> alterna
                 .toList();
     }
 
+    /** The factor between the largest and the smallest mean; 1 unless all are positive. */
+    double spread(Metric metric) {
+        var means = measured(metric).stream().mapToDouble(it -> it.mean(metric)).summaryStatistics();
+        return means.getCount() > 0 && means.getMin() > 0 ? means.getMax() / means.getMin() : 1;
+    }
+
     /** The comparisons of each of the first alternatives with all that follow it. */
     public List<ComparisonFamily.Member> pairs(Metric metric, int references) {
         List<Sample> samples =

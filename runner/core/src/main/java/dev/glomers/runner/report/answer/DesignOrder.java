@@ -1,6 +1,7 @@
 package dev.glomers.runner.report.answer;
 
 import static java.util.Comparator.comparing;
+import static java.util.Comparator.comparingDouble;
 import static java.util.stream.Collectors.joining;
 
 import dev.glomers.bench.support.Enumeration;
@@ -18,11 +19,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /** Says which design is best in a metric, and where two designs change places. */
 record DesignOrder(List<Contest> contests, Metric metric, ComparisonFamily family) {
     private static final int MAX_CLAUSES = 4;
+    private static final double FAR_APART = 2;
 
     /** Reversals are looked for among so many of the best designs of each contest. */
     private static final int MAX_PLACES = 8;
@@ -46,11 +49,11 @@ record DesignOrder(List<Contest> contests, Metric metric, ComparisonFamily famil
 
     /** The design that is clearly better than each other candidate. */
     Optional<String> winner(Contest contest) {
-        return candidates(contest).size() < 2
-                ? Optional.empty()
-                : Optional.of(lead(contest))
-                        .filter(lead -> !lead.isOpen() && lead.names().size() == 1)
-                        .map(lead -> lead.names().get(0));
+        return Optional.of(lead(contest))
+                .filter(lead -> candidates(contest).size() > 1
+                        && !lead.isOpen()
+                        && lead.names().size() == 1)
+                .map(lead -> lead.names().get(0));
     }
 
     private Lead lead(Contest contest) {
@@ -131,6 +134,18 @@ record DesignOrder(List<Contest> contests, Metric metric, ComparisonFamily famil
                 .map(Numbers::factor)
                 .distinct()
                 .collect(joining(" to ", " (", " the next best)"));
+    }
+
+    /** If the designs are close in all of these metrics, names the key metric in which their means are furthest apart. */
+    static Optional<String> otherDifference(List<Contest> contests, List<Metric> metrics) {
+        ToDoubleFunction<Metric> spread = metric ->
+                contests.stream().mapToDouble(it -> it.spread(metric)).max().orElse(1);
+        return Metric.key().stream()
+                .filter(other -> spread.applyAsDouble(other) >= FAR_APART
+                        && metrics.stream().allMatch(it -> spread.applyAsDouble(it) < FAR_APART))
+                .max(comparingDouble(spread))
+                .map(other -> "Their means are further apart in %s, by up to %s."
+                        .formatted(other.label(), Numbers.factor(spread.applyAsDouble(other))));
     }
 
     /** Names the best two designs of which each clearly beats the other somewhere. */

@@ -1,7 +1,5 @@
 package dev.glomers.runner.report.answer;
 
-import static java.util.stream.Collectors.summarizingDouble;
-
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.support.Enumeration;
 import dev.glomers.bench.workload.Workloads;
@@ -16,11 +14,11 @@ import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.report.format.StatusMark;
 import java.util.ArrayList;
-import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /** Arranges all configurations of a case as a table, with the compared values on one side and the contests on the other. */
@@ -30,6 +28,9 @@ record TableLayout(CaseAnswer answer) {
 
     /** Shorter latencies consist mostly of the delay that the harness gives each message. */
     private static final double HARNESS_DELAY_MS = 5;
+
+    private static final List<Metric> STABLE =
+            List.of(Metric.STABLE_P50, Metric.STABLE_P95, Metric.STABLE_P99, Metric.STABLE_MAX);
 
     private static final String UNKNOWN_TESTS = "A leading ? marks inconclusive tests, which compared means leave out.";
 
@@ -139,26 +140,17 @@ record TableLayout(CaseAnswer answer) {
             notes.add("The cases also differ in "
                     + Enumeration.and(answer.summary().confounders()) + ".");
         }
-        boolean waitsInLine =
-                Axes.value(answer.cells().get(0), TestOption.OVERTAKING.label()).equals("false");
-        if (hasMeanBelow(1, Metric.STABLE_P50, Metric.STABLE_P95, Metric.STABLE_P99, Metric.STABLE_MAX)) {
+        if (STABLE.stream().anyMatch(this::isBelowOneHop)) {
             notes.add("Stable latency is a lower bound, and in places below one hop. To tighten it, raise rate"
-                    + (waitsInLine ? " and turn on overtaking." : "."));
+                    + (waitsInLine() ? " and turn on overtaking." : "."));
         }
-        if (answer.summary().metrics().contains(Metric.OK_FRACTION)
-                && Sample.meanOf(answer.cells(), Metric.FAIL_COUNT).orElse(0.0) > 0) {
-            notes.add("A cas that finds another value is no success, but the metric served-fraction counts it.");
-        }
-        if (answer.summary().metrics().stream().anyMatch(List.of(Metric.DOWNTIME, Metric.LONGEST_OUTAGE)::contains)) {
-            notes.add(
-                    "An outage is 1 s or more in which no node serves a request. For failover, see recovers.majority.");
-        }
-        if (answer.summary().metrics().contains(Metric.SERVED_FRACTION)
-                && means(Metric.OPS).getMin() < 0.8 * means(Metric.OPS).getMax()) {
-            notes.add("In some configurations, clients sent far fewer requests, so see the metric throughput too.");
-        }
+        answer.summary().metrics().stream()
+                .map(Metric::caveat)
+                .filter(it -> !it.isEmpty())
+                .distinct()
+                .forEach(notes::add);
         if (answer.summary().metrics().stream()
-                .anyMatch(it -> ChangeRule.isLatency(it) && means(it).getMin() < 1)) {
+                .anyMatch(it -> ChangeRule.isLatency(it) && hasMeanBelow(it, test -> 1))) {
             notes.add("Latencies that differ by less than 1 ms count as level.");
         }
         answer.summary()
@@ -166,16 +158,12 @@ record TableLayout(CaseAnswer answer) {
                 .map(this::untouched)
                 .filter(names -> !names.isEmpty())
                 .ifPresent(names -> notes.add("No fault met a message of " + Enumeration.and(names) + "."));
-        if (waitsInLine && hasMeanBelow(HELD_LATENCIES, Metric.OP_P50, Metric.OP_P95, Metric.OP_P99, Metric.OP_MAX)) {
+        if (waitsInLine()
+                && Stream.of(Metric.OP_P50, Metric.OP_P95, Metric.OP_P99, Metric.OP_MAX)
+                        .anyMatch(it -> hasMeanBelow(it, test -> HELD_LATENCIES * longestHoldMs(test)))) {
             notes.add("Operation latency includes waits behind other messages, unless overtaking is on.");
         }
         return String.join(" ", notes);
-    }
-
-    private DoubleSummaryStatistics means(Metric metric) {
-        return CellGroup.of(answer.cells()).stream()
-                .flatMap(group -> Sample.meanOf(group.cells(), metric).stream())
-                .collect(summarizingDouble(it -> it));
     }
 
     /** The designs that had faults, all of which met nothing. */
@@ -189,14 +177,28 @@ record TableLayout(CaseAnswer answer) {
         return List.copyOf(isUntouched.keySet());
     }
 
-    /** Whether the table has a latency of fewer hops, which the order of messages in Maelstrom's network explains. */
-    private boolean hasMeanBelow(double hops, Metric... latencies) {
-        return Stream.of(latencies)
-                .filter(answer.summary().metrics()::contains)
-                .anyMatch(metric -> answer.contests().stream()
+    /** Whether a limit on stable latency may hold only because reads wait behind the messages that they look for. */
+    boolean flattersLimit() {
+        return waitsInLine()
+                && STABLE.stream()
+                        .anyMatch(it -> isBelowOneHop(it)
+                                && !Numbers.limits(answer.cells(), it).isEmpty());
+    }
+
+    private boolean waitsInLine() {
+        return Axes.value(answer.cells().get(0), TestOption.OVERTAKING.label()).equals("false");
+    }
+
+    private boolean isBelowOneHop(Metric latency) {
+        return hasMeanBelow(latency, TableLayout::longestHoldMs);
+    }
+
+    private boolean hasMeanBelow(Metric metric, ToDoubleFunction<CellRecord> bound) {
+        return answer.summary().metrics().contains(metric)
+                && answer.contests().stream()
                         .flatMap(contest -> contest.measured(metric).stream())
-                        .anyMatch(it -> it.mean(metric)
-                                < hops * longestHoldMs(it.cells().get(0))));
+                        .anyMatch(it ->
+                                it.mean(metric) < bound.applyAsDouble(it.cells().get(0)));
     }
 
     private static double longestHoldMs(CellRecord cell) {

@@ -91,7 +91,8 @@ record Thresholds(Dimension axis, List<Contest> contests) {
         if (met.isEmpty()) {
             return missed.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(fails + " with " + axis.words(List.copyOf(missed.keySet())) + sharesOf(missed));
+                    : Optional.of(fails + " with " + axis.words(List.copyOf(missed.keySet()))
+                            + (missed.values().stream().allMatch(String::isEmpty) ? "" : " in some repeats"));
         }
         int last = met.get(met.size() - 1);
         if (met.size() == axis.size()) {
@@ -105,9 +106,5 @@ record Thresholds(Dimension axis, List<Contest> contests) {
         return Optional.of(holds
                 + (isPrefix ? " up to " + axis.words(last) : " with " + axis.words(met))
                 + (missed.isEmpty() ? "" : beyond));
-    }
-
-    private static String sharesOf(Map<Integer, String> missed) {
-        return missed.values().stream().allMatch(String::isEmpty) ? "" : ", though not in every repeat";
     }
 }

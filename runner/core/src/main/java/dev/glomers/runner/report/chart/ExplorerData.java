@@ -87,7 +87,7 @@ public record ExplorerData(
      *
      * @param margins half the width of the 95 % confidence interval of each mean
      * @param limits by the index of the point
-     * @param changes for each axis by its name, a {@linkplain #sign sign} for each point
+     * @param changes for each axis by its name, a {@linkplain #sign sign} for each point, or {@code x} for a failed run
      */
     public record Column(
             String name,

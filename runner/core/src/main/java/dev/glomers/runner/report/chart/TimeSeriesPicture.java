@@ -4,7 +4,6 @@ import dev.glomers.checkers.drawing.PointPanel.Point;
 import dev.glomers.checkers.picture.TimeChart;
 import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.CellDetail.TimeSeries;
-import dev.glomers.runner.report.chart.Figure.Picture;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,11 +24,10 @@ public final class TimeSeriesPicture {
             latency.addFault(fault.fault(), fault.from(), fault.to(), "");
             rate.addFault(fault.fault(), fault.from(), fault.to(), "");
         }
-        return List.of(
-                new Figure("latency", latencyPicture(test, latency)), new Figure("rate", ratePicture(test, rate)));
+        return List.of(latencyPicture(test, latency), ratePicture(test, rate));
     }
 
-    private static Picture latencyPicture(TimeSeries test, TimeChart chart) {
+    private static Figure latencyPicture(TimeSeries test, TimeChart chart) {
         int shownOps = 0;
         int allOps = 0;
         for (TimeSeries.Curve curve : test.curves()) {
@@ -46,22 +44,22 @@ public final class TimeSeriesPicture {
                 : ("%s of %s ops are drawn: the fastest, the slowest, the median and the 95th percentile of"
                                 + " each time window.")
                         .formatted(UnitFormat.count(shownOps), UnitFormat.count(allOps));
-        return new Picture(
-                "",
+        return new Figure(
+                "latency",
                 "Latency of each op",
                 chart.chart("latency of ops over time, with the times of faults", "", "latency in ms", true),
                 Figure.sentences(
                         "From invocation to completion, at the time of the invocation.", sampling, faultLegend(test)));
     }
 
-    private static Picture ratePicture(TimeSeries test, TimeChart chart) {
+    private static Figure ratePicture(TimeSeries test, TimeChart chart) {
         for (TimeSeries.Curve curve : test.curves()) {
             List<Point> points = rates(test, curve.completed());
             chart.addOps(curve.f(), curve.outcome(), "", tooltip(curve, "per second at {x} s"), points, true);
         }
         String window = UnitFormat.threeDigits(test.windowSeconds());
-        return new Picture(
-                "",
+        return new Figure(
+                "rate",
                 "Ops per second",
                 chart.chart(
                         "ops completed per second over time, with the times of faults", "", "ops per second", false),

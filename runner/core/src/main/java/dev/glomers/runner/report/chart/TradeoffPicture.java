@@ -17,7 +17,6 @@ import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.analysis.TunedRun;
-import dev.glomers.runner.report.chart.Figure.Picture;
 import dev.glomers.runner.report.effects.Sample;
 import dev.glomers.runner.report.format.Bound;
 import dev.glomers.runner.report.format.Numbers;
@@ -63,7 +62,9 @@ public final class TradeoffPicture {
         this.lines = rivals.stream()
                 .flatMap(rival -> rival.tests().first().expectations().stream())
                 .flatMap(expectation -> Bound.of(expectation).stream())
-                .filter(bound -> (bound.metric() == x || bound.metric() == y) && !isFar(bound))
+                .filter(bound -> bound.metric() == x || bound.metric() == y)
+                // A limit far beyond all measurements would squeeze the chart.
+                .filter(bound -> rivals.stream().anyMatch(rival -> bound.value() <= 2 * rival.value(bound.metric())))
                 .distinct()
                 .map(bound -> new Line(bound.metric() == x, bound.value(), bound.text()))
                 .toList();
@@ -79,15 +80,10 @@ public final class TradeoffPicture {
         for (Metric across : metrics.subList(1, metrics.size())) {
             TradeoffPicture tradeoff = new TradeoffPicture(rivals, across, metrics.get(0));
             if (!tradeoff.rivals.isEmpty()) {
-                String id = figures.isEmpty() ? "tradeoff" : "tradeoff-" + across.label();
-                figures.add(new Figure(id, tradeoff.picture("report-" + id + ".svg")));
+                figures.add(tradeoff.picture(figures.isEmpty() ? "tradeoff" : "tradeoff-" + across.label()));
             }
         }
         return figures;
-    }
-
-    private boolean isFar(Bound bound) {
-        return rivals.stream().allMatch(rival -> bound.isFar(rival.value(bound.metric())));
     }
 
     private Point point(Rival rival) {
@@ -102,7 +98,7 @@ public final class TradeoffPicture {
                 new CellReference(rival.address(), rivals.indexOf(rival)));
     }
 
-    private Picture picture(String file) {
+    private Figure picture(String id) {
         List<Point> frontier = frontier();
         List<Layer> layers = new ArrayList<>(List.of(new Layer(Layer.Kind.FRONTIER, -1, "", frontier)));
         rivals.forEach(rival -> layers.add(Layer.marks(0, "", List.of(point(rival)))));
@@ -116,27 +112,21 @@ public final class TradeoffPicture {
         Axis upwards = new Axis(Numbers.nameWithUnit(y), Scale.over(measurements(false), false));
         PointPanel panel = new PointPanel("", HEIGHT, across, upwards, layers, lines, names);
         Chart chart = Chart.of(y.words() + " against " + x.words(), legend, List.of(panel));
-        return new Picture(file, "The trade-off with the " + x.words(), chart, caption(frontier.size() > 1));
+        return new Figure(id, "The trade-off with the " + x.words(), chart, caption(frontier.size() > 1));
     }
 
     /** The Pareto frontier: the points of the valid rivals that no other valid rival dominates. */
     private List<Point> frontier() {
         List<Rival> valid = rivals.stream().filter(Rival::isValid).toList();
         return valid.stream()
-                .filter(rival -> valid.stream().noneMatch(other -> dominates(other, rival)))
+                .filter(rival -> valid.stream().noneMatch(other -> isNoWorse(other, rival) && !isNoWorse(rival, other)))
                 .map(this::point)
                 .sorted(comparingDouble(Point::x).thenComparingDouble(Point::y))
                 .toList();
     }
 
-    private boolean dominates(Rival one, Rival other) {
-        double across = lead(one, other, x);
-        double up = lead(one, other, y);
-        return across >= 0 && up >= 0 && across + up > 0;
-    }
-
-    private static double lead(Rival one, Rival other, Metric metric) {
-        return (other.value(metric) - one.value(metric)) * (metric.lessIsBetter() ? 1 : -1);
+    private boolean isNoWorse(Rival one, Rival other) {
+        return Stream.of(x, y).allMatch(it -> (one.value(it) - other.value(it)) * (it.lessIsBetter() ? 1 : -1) <= 0);
     }
 
     private List<Double> measurements(boolean across) {

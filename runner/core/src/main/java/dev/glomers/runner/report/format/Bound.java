@@ -9,9 +9,6 @@ import java.util.regex.Pattern;
 
 /** The limit of an expectation, in the unit of its metric. */
 public record Bound(Metric metric, double value, String text) {
-    /** Bounds beyond this multiple of the greatest measurement would squeeze a chart, so it leaves them out. */
-    private static final double FAR_OUT = 2;
-
     private static final Pattern LIMIT =
             Pattern.compile("(?:<=|>=|<|>|=)?\\s*(\\d{1,15}(?:\\.\\d{1,9})?)\\s*(us|ms|s|%|)");
 
@@ -32,10 +29,6 @@ public record Bound(Metric metric, double value, String text) {
                 .multiply(BigDecimal.valueOf(scale))
                 .doubleValue();
         return Metric.of(expectation.metric()).map(it -> new Bound(it, value, text));
-    }
-
-    public boolean isFar(double greatest) {
-        return value > FAR_OUT * greatest;
     }
 
     /** How far a measurement is from the limit: {@code 7 % above}; may be empty. */

@@ -8,7 +8,7 @@ import dev.glomers.checkers.drawing.PointPanel;
 import dev.glomers.checkers.drawing.PointPanel.Point;
 import dev.glomers.checkers.drawing.Scale;
 import dev.glomers.runner.archive.BehaviourCurve;
-import dev.glomers.runner.report.chart.Figure.Picture;
+import dev.glomers.runner.report.chart.Figure;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,7 +21,7 @@ final class BehaviourPicture {
 
     private BehaviourPicture() {}
 
-    static Picture of(BehaviourCurve curve) {
+    static Figure of(BehaviourCurve curve) {
         List<Point> corners = new ArrayList<>(List.of(Point.corner(0, 0)));
         List<BehaviourCurve.Step> steps = curve.steps();
         int stride = 1 + steps.size() / MAX_STEPS;
@@ -47,6 +47,6 @@ final class BehaviourPicture {
                 "A behaviour is a kind of log line, a reached assertion, or a kind of message that a node sends"
                         + " after a certain message or after certain faults. While the curve rises, more tests reach more of the"
                         + " system. A flat curve does not prove that no bug is left.";
-        return new Picture("", title, Chart.of(title, legend, List.of(panel)), caption);
+        return new Figure("behaviours", title, Chart.of(title, legend, List.of(panel)), caption);
     }
 }

@@ -13,7 +13,7 @@ import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.HuntManifest;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.report.Assets;
-import dev.glomers.runner.report.chart.Figure.Picture;
+import dev.glomers.runner.report.chart.Figure;
 import dev.glomers.runner.report.format.Markdown;
 import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.report.format.ProvenanceLines;
@@ -36,7 +36,7 @@ public record HuntReport(
         HuntRecord hunt,
         @Nullable HuntNews news,
         List<ReportedFailure> finds,
-        @Nullable Picture rates,
+        @Nullable Figure rates,
         String hint,
         @Nullable Chart space,
         @Nullable BehaviourCurve behaviours,
@@ -80,7 +80,7 @@ public record HuntReport(
     }
 
     /** The failure rate of each cell, with its 95 % interval. */
-    private static @Nullable Picture rates(HuntRecord hunt) {
+    private static @Nullable Figure rates(HuntRecord hunt) {
         List<RowPanel.Row> rows = new ArrayList<>();
         List<Double> measurements = new ArrayList<>();
         for (HuntRecord.Tally tally : hunt.cells()) {
@@ -104,11 +104,11 @@ public record HuntReport(
         String caption = CellRecord.DEFINITION + " The line is the 95 % confidence"
                 + " interval of its failure rate. A hunt that stopped because it had found enough failures"
                 + " overestimates the rate. Inconclusive tests do not count.";
-        return rows.isEmpty() ? null : new Picture("", title, Chart.of(title, LEGEND, List.of(panel)), caption);
+        return rows.isEmpty() ? null : new Figure("rates", title, Chart.of(title, LEGEND, List.of(panel)), caption);
     }
 
     /** The picture of the behaviours, which must not be null. */
-    public Picture growth() {
+    public Figure growth() {
         return BehaviourPicture.of(Objects.requireNonNull(behaviours));
     }
 

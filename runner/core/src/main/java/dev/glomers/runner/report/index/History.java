@@ -51,6 +51,10 @@ public record History(List<Entry> runs) {
             return configurations.getOrDefault(configuration, List.of());
         }
 
+        public boolean hasFailed(String configuration) {
+            return repeats(configuration).stream().anyMatch(Alternative::hasFailed);
+        }
+
         /** The values that are judged, or else what the failed tests have measured. */
         public Sample shown(String configuration, Metric metric) {
             Sample judged = Alternative.sample(repeats(configuration), metric);

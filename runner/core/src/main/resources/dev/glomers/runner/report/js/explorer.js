@@ -77,6 +77,7 @@ function menusOf(subjects, view, choose) {
 
 /** As Numbers.factor and MetricChange.brief write it. */
 function ratioText(point, reference) {
+  if (point.change === "x") return "✗";
   if (point.change === " " || !reference) return "";
   const ratio = point.mean / reference.mean;
   const size = point.mean > 0 && reference.mean > 0

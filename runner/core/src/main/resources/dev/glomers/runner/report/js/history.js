@@ -2,7 +2,8 @@
 
 function dotOfRun(subject, point, metric) {
   const runs = subject.axes[0], run = subject.points[point][0], value = metric.means[point];
-  return value === null ? [] : [{value, href: runs.links[run], words: `${runs.labels[run]}: ${shown(value)}`}];
+  const hasFailed = metric.changes[runs.name][point] === "x";
+  return value === null ? [] : [{value, hasFailed, href: runs.links[run], words: `${runs.labels[run]}: ${shown(value)}${hasFailed ? ", tests failed" : ""}`}];
 }
 
 document.querySelectorAll(".explorer").forEach(root => startExplorer(root, "run", dotOfRun));

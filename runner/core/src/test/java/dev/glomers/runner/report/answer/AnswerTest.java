@@ -165,6 +165,23 @@ final class AnswerTest {
     }
 
     @Test
+    void levelDesignsAreToldWhereTheirMeansDiffer() {
+        addLimited("crdt", "node-count=5", 1, 100);
+        addLimited("shared", "node-count=5", 7, 100);
+        choose("node", Metric.STABLE_MAX);
+
+        assertSays("Their means are further apart in msgs-per-op, by up to 7 ×.");
+    }
+
+    @Test
+    void aLimitThatHoldsBelowOneHopIsQualified() {
+        List.of(10, 400).forEach(latency -> addLimited("star", "workload=broadcast latency=" + latency, 1, 300));
+        choose("latency", Metric.STABLE_MAX);
+
+        assertSays("holds throughout. That is by Maelstrom's measure, which is too low here.");
+    }
+
+    @Test
     void aCurveWithAKneeGetsNoFactorPerDoubling() {
         addSteady("tree", "node-count=2", 40);
         addSteady("tree", "node-count=4", 40);
@@ -182,6 +199,11 @@ final class AnswerTest {
         choose("nemesis", Metric.MSGS_PER_OP);
 
         assertSays("did not get clearly worse under any fault (at worst 11 → 13");
+        assertSays("while the tests with no faults alone range from 10 to 12");
+
+        cells.clear();
+        add("raft", "nemesis=none", 100, 101, 102);
+        add("raft", "nemesis=kill", 104, 110, 107);
         assertSays("very likely differ by less than");
     }
 
@@ -243,7 +265,7 @@ final class AnswerTest {
         assertSentences("Compared with no faults, the messages per operation rose most under kills (2 → 6, 3 ×).");
 
         add("star", "nemesis=partition", 2, 9, 4);
-        assertSays("but not clearly more than under partitions");
+        assertSays("in no clear order (at worst ");
         assertEquals("partition: 5 2.5 ×?", rows().get(3));
     }
 

@@ -19,7 +19,7 @@ final class TimeSeriesPictureTest {
                 new TimeSeries.Curve("read", "ok", 30 + last, List.of(0.1), List.of(1.0), List.of(10, 10, 10, last));
         Figure rate = TimeSeriesPicture.of(new TimeSeries(seconds, 1, List.of(), List.of(curve)))
                 .get(1);
-        PointPanel panel = (PointPanel) rate.picture().chart().panels().get(0);
+        PointPanel panel = (PointPanel) rate.chart().panels().get(0);
         List<Point> drawn = panel.layers().stream()
                 .filter(layer -> layer.kind() == Layer.Kind.CURVE)
                 .findFirst()
