@@ -162,19 +162,14 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
         return change.exceedsThreshold() && change.isRise() == metric.lessIsBetter();
     }
 
-    /** Even an undecided change has a largest plausible size. If that is large too, the range of the tests says more. */
-    private String bound(Change change) {
-        MetricChange judged = change.judged();
-        if (!judged.isOpen() || judged.repeats() < ChangeRule.FEWEST_REPEATS) {
-            return "";
-        }
-        Sample from = change.from().sample(metric);
+    /** Even an undecided change has a largest plausible size. Empty if that is too large to reassure anybody. */
+    private String bound(MetricChange judged) {
         return judged.interval()
+                .filter(any -> judged.isOpen() && judged.repeats() >= ChangeRule.FEWEST_REPEATS)
                 .map(known -> judged.isRise() ? known.high() : -known.low())
                 .filter(size -> size > 0 && size < judged.before())
                 .map(size -> ", and the true means very likely differ by less than " + Numbers.mean(metric, size))
-                .orElse(", while the tests with " + axis.words(change.from().index()) + " alone range from "
-                        + Numbers.figure(metric, from.min()) + " to " + Numbers.mean(metric, from.max()));
+                .orElse("");
     }
 
     private Finding clause(Change change) {
@@ -194,11 +189,11 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
             Finding worst = worst(change, where, figures);
             return new Finding(worst.text() + beyond(change), worst.isOpen());
         }
-        String verb = judged.isClear() || judged.isOpen()
+        String verb = judged.isClear() || judged.isOpen() && bound(judged).isEmpty()
                 ? (verb(judged) + " " + factor(judged)).strip()
                 : "showed no clear change";
         return new Finding(
-                verb + where + " (" + figures + growth(change) + bound(change) + turningPoint(change) + ")"
+                verb + where + " (" + figures + growth(change) + bound(judged) + turningPoint(change) + ")"
                         + beyond(change),
                 judged.isOpen());
     }
@@ -223,7 +218,7 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
                     "did not get clearly worse under any"
                             + (axis.name().equals(Axes.NEMESIS) ? " fault" : " other value") + where + " (at worst "
                             + figures + ratio + ", under "
-                            + axis.words(change.to().index()) + bound(change) + ")",
+                            + axis.words(change.to().index()) + bound(judged) + ")",
                     judged.isOpen());
         }
         List<Integer> worst = Stream.concat(

@@ -104,7 +104,7 @@ public record CaseAnswer(CaseSummary summary, List<Contest> contests, Comparison
             new Tradeoffs(contests, summary.metrics()).sentence().ifPresent(sentences::add);
         }
         if (comparesDesigns() && summary.isChosen()) {
-            DesignOrder.otherDifference(contests, summary.metrics()).ifPresent(sentences::add);
+            DesignOrder.otherLead(contests, summary.metrics(), family).ifPresent(sentences::add);
         }
         return sentences;
     }

@@ -136,16 +136,18 @@ record DesignOrder(List<Contest> contests, Metric metric, ComparisonFamily famil
                 .collect(joining(" to ", " (", " the next best)"));
     }
 
-    /** If the designs are close in all of these metrics, names the key metric in which their means are furthest apart. */
-    static Optional<String> otherDifference(List<Contest> contests, List<Metric> metrics) {
+    /** If the designs are close in all of these metrics, names the clear winner of the key metric that divides them most. */
+    static Optional<String> otherLead(List<Contest> contests, List<Metric> metrics, ComparisonFamily family) {
         ToDoubleFunction<Metric> spread = metric ->
                 contests.stream().mapToDouble(it -> it.spread(metric)).max().orElse(1);
+        boolean areClose = metrics.stream().allMatch(it -> spread.applyAsDouble(it) < FAR_APART);
         return Metric.key().stream()
-                .filter(other -> spread.applyAsDouble(other) >= FAR_APART
-                        && metrics.stream().allMatch(it -> spread.applyAsDouble(it) < FAR_APART))
-                .max(comparingDouble(spread))
-                .map(other -> "Their means are further apart in %s, by up to %s."
-                        .formatted(other.label(), Numbers.factor(spread.applyAsDouble(other))));
+                .filter(other -> areClose && spread.applyAsDouble(other) >= FAR_APART)
+                .sorted(comparingDouble(spread).reversed())
+                .flatMap(other -> new DesignOrder(contests, other, family).leaders().stream())
+                .filter(lead -> !lead.isOpen())
+                .findFirst()
+                .map(lead -> "Another metric tells them apart: " + lead.text());
     }
 
     /** Names the best two designs of which each clearly beats the other somewhere. */

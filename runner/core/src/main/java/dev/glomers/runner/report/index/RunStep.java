@@ -5,6 +5,7 @@ import static java.util.Comparator.comparing;
 import dev.glomers.bench.support.Enumeration;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.CellGroup;
+import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.effects.MetricChange;
 import dev.glomers.runner.report.format.SafeText;
 import java.util.ArrayList;
@@ -41,7 +42,9 @@ public record RunStep(
     public record Remark(String text, boolean isWorse) {}
 
     private boolean isClear() {
-        return change.map(MetricChange::isClear).orElse(true);
+        // A single lost value is proof, however much the counts vary.
+        return change.map(it -> it.isClear() || it.metric() == Metric.LOST_COUNT && it.before() == 0)
+                .orElse(true);
     }
 
     private Remark remark() {

@@ -170,7 +170,8 @@ final class AnswerTest {
         addLimited("shared", "node-count=5", 7, 100);
         choose("node", Metric.STABLE_MAX);
 
-        assertSays("Their means are further apart in msgs-per-op, by up to 7 ×.");
+        assertSays(
+                "Another metric tells them apart: crdt has the fewest messages per operation (1 against 7 for shared).");
     }
 
     @Test
@@ -199,12 +200,11 @@ final class AnswerTest {
         choose("nemesis", Metric.MSGS_PER_OP);
 
         assertSays("did not get clearly worse under any fault (at worst 11 → 13");
-        assertSays("while the tests with no faults alone range from 10 to 12");
 
         cells.clear();
         add("raft", "nemesis=none", 100, 101, 102);
         add("raft", "nemesis=kill", 104, 110, 107);
-        assertSays("very likely differ by less than");
+        assertSays("showed no clear change (101 → 107, and the true means very likely differ by less than");
     }
 
     @Test
