@@ -12,10 +12,13 @@ import dev.glomers.bench.scenario.Event;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.serial.PairEvents;
 import dev.glomers.checkers.StatsChecker;
+import dev.glomers.checkers.edn.Keyword;
+import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.serial.Pair;
 import dev.glomers.checkers.serial.RoundPlan;
 import dev.glomers.checkers.warning.UnsentValues;
+import dev.glomers.wire.ErrorCode;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashSet;
@@ -128,7 +131,13 @@ public final class Shrinking {
                 && result.anomalies().stream()
                         .filter(anomaly -> anomaly.kind().equals(StatsChecker.NEVER_SUCCEEDED))
                         .flatMap(anomaly -> anomaly.ops().stream())
-                        .anyMatch(op -> op.type() == OpType.FAIL && !Timeouts.timedOut(op));
+                        .anyMatch(op -> op.type() == OpType.FAIL && !Timeouts.timedOut(op) && !isUnsupported(op));
+    }
+
+    /** No correct node answers a request of its workload with this error, so one op is enough to show it. */
+    private static boolean isUnsupported(Op failure) {
+        return failure.extra().get(Keyword.of("error")) instanceof List<?> nameAndText
+                && nameAndText.contains(Keyword.of(ErrorCode.NOT_SUPPORTED.label()));
     }
 
     private static UncheckedIOException interrupted() {

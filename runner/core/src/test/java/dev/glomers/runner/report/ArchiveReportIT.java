@@ -205,13 +205,14 @@ final class ArchiveReportIT {
     }
 
     @Test
-    void aTrendHasNoMeanForFailedTests() throws IOException {
+    void aTrendShowsWhatFailedTestsMeasuredAndMarksThem() throws IOException {
         runOf(SampleCells.cell("a").with(Metric.MSGS_PER_OP, 1));
         runOf(SampleCells.cell("a").with(Metric.MSGS_PER_OP, 50).with(Map.of("rate", "7")));
         runOf(SampleCells.cell("a").with(Metric.MSGS_PER_OP, 60).ended(CellStatus.INVALID, 1, "lost"));
         runOf(SampleCells.cell("a").with(Metric.MSGS_PER_OP, 2));
 
-        assertEquals(List.of("1, 50, –, 2"), trends());
+        assertEquals(List.of("1, 50, 60, 2"), trends());
+        assertTrue(Pattern.compile("\"run\":\"[^x]{2}x[^x]\"").matcher(page()).find());
     }
 
     @Test
