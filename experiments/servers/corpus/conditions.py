@@ -39,7 +39,8 @@ def establish(condition: str, work: Path, busy_loops: int) -> Iterator[Setting]:
         temporary = work / "elsewhere" / "another-tmp"
         temporary.mkdir(parents=True, exist_ok=True)
         environment = {"TMPDIR": str(temporary), UNRELATED_VARIABLE: "that no server reads"}
-        yield Setting(copy_of_servers(work / "elsewhere" / "in" / "a-deeper-directory"), with_other_mounts(), environment)
+        # The path is as long as the usual one, because its length changes what a program allocates, and so may change a history.
+        yield Setting(copy_of_servers(work / "a" / "b" / "sub"), with_other_mounts(), environment)
     else:
         with keep_busy(busy_loops if condition == "busy" else 0):
             yield Setting(copy_of_servers(work / "servers"))
