@@ -261,7 +261,7 @@ final class DockerImageIT {
             Command.Ended run = run(
                             MaelstromImage.name(), experiment, results, user, "--engine", "maelstrom", "--seed", "7")
                     .expect(0);
-            assertTrue(run.output().contains("local (Maelstrom 0.2.4), in virtual time"), run.output());
+            assertTrue(run.output().contains("on Maelstrom 0.2.4, in virtual time"), run.output());
             for (CellRecord cell :
                     Archive.read(Archive.open(results).runs().get(0)).cells()) {
                 seen.merge(cell.name() + history(results, cell), 1, Integer::sum);

@@ -14,9 +14,13 @@ public final class EngineNames {
         return stored.equals(STORED_SIMULATOR) ? "simulator" : stored;
     }
 
-    /** A stored engine with its harness: {@code docker (Maelstrom 0.2.4)}, or only {@code simulator 1.3.0}. */
+    /**
+     * What ran the tests, such as {@code Maelstrom 0.2.4} or {@code simulator 1.3.0}. The stored engine is added only if
+     * another program stood in for Maelstrom: {@code docker (simulator 1.3.0)}.
+     */
     public static String withHarness(String engine, String harness) {
         String shown = HarnessKind.shown(harness);
-        return engine.equals(STORED_SIMULATOR) ? shown : engine + " (" + shown + ")";
+        boolean isStandIn = !engine.equals(STORED_SIMULATOR) && HarnessKind.of(harness) != HarnessKind.MAELSTROM;
+        return isStandIn ? engine + " (" + shown + ")" : shown;
     }
 }

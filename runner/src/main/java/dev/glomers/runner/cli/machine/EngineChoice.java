@@ -50,8 +50,7 @@ import picocli.CommandLine.Spec;
 public final class EngineChoice {
     static final String DEFAULT_IMAGE = LinuxContainer.IMAGE;
     /** Commands and experiments decide alone, so that the same command does the same on each machine. */
-    public static final String RULE = "The default, `auto`, means `simulator`, unless `--image` implies `docker` or"
-            + " `--maelstrom` implies `local`.";
+    public static final String RULE = "The default is `simulator`, unless you pass `--image` or `--maelstrom`.";
 
     private static final Path MAELSTROM_OF_IMAGE = Path.of("/opt/maelstrom");
 
@@ -80,17 +79,16 @@ public final class EngineChoice {
             names = "--engine",
             paramLabel = "NAME",
             converter = NameConverter.class,
-            description =
-                    "Choose what runs the tests: `simulator` is built in, and `maelstrom` is the real Maelstrom. That"
-                            + " means `local`, a Maelstrom on this machine, inside our image or with `--maelstrom`, and"
-                            + " otherwise `docker`, with a container for each test. "
-                            + RULE)
+            description = "Choose what runs the tests: `simulator` is built in, and `maelstrom` is the real Maelstrom. "
+                    + RULE
+                    + " Maelstrom gets a Docker container for each test, except inside our image or with"
+                    + " `--maelstrom`. The alias `docker` always uses containers, and `local` never does.")
     private Name name = Name.auto;
 
     @Option(
             names = "--maelstrom",
             paramLabel = "DIR",
-            description = "Use the Maelstrom in this directory. Default with the engine `local`: `$MAELSTROM_HOME`.")
+            description = "Use the Maelstrom in this directory, without Docker. `--engine local` uses `$MAELSTROM_HOME`.")
     private @Nullable Path maelstrom;
 
     @Option(

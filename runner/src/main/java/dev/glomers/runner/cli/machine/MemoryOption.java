@@ -15,15 +15,14 @@ final class MemoryOption {
     @Option(
             names = "--harness-memory",
             paramLabel = "SIZE",
-            description = "With the engines `docker` and `local`, give each test's Maelstrom a heap of this"
-                    + " size, such as `4GiB`. Default: the experiment's setting, or else three eighths of"
-                    + " the machine's memory.")
+            description = "Give each test's Maelstrom a heap of this size, such as `4GiB`. Default: the experiment's"
+                    + " setting, or else three eighths of the machine's memory.")
     private @Nullable String harness;
 
     @Option(
             names = "--node-memory",
             paramLabel = "SIZE",
-            description = "With the engine `docker`, give all nodes of a test together this much memory."
+            description = "On Maelstrom in Docker, give all nodes of a test together this much memory."
                     + " Default: the experiment's setting, or else a quarter of the machine's memory.")
     private @Nullable String nodes;
 
