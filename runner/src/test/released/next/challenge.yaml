@@ -1,0 +1,2 @@
+challenge: 3b
+node: broadcast
