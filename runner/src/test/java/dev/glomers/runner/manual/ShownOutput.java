@@ -26,6 +26,10 @@ final class ShownOutput {
     private static final Pattern PROGRESS =
             Pattern.compile("(?m)^(Progress: |  \\S+: (valid so far;|(valid|invalid|unknown|crashed) in \\d)).*\n");
 
+    /** The times of a shrunk scenario's events, and the number of trials that led to them. */
+    private static final Pattern SHRUNK_TIMING =
+            Pattern.compile("(?m)^ +\\d+(?= (client|start-partition|stop-partition)\\b)|\\d+(?= trials)");
+
     private ShownOutput() {}
 
     /** Wraps long lines, so that readers need not scroll sideways. Leaves out times that depend on the machine. */
@@ -58,5 +62,10 @@ final class ShownOutput {
         text = VERSION.matcher(text).replaceAll("<version>");
         text = DROPPED_MESSAGES.matcher(text).replaceAll("dropped <n> messages");
         return RACES.matcher(text).replaceAll("").strip();
+    }
+
+    /** Also masks the timing of a shrunk scenario, which depends on the runtime of the node's language. */
+    static String maskedForAnyLanguage(String output) {
+        return masked(SHRUNK_TIMING.matcher(output).replaceAll(" <n>"));
     }
 }

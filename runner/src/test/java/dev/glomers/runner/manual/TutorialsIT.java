@@ -64,7 +64,9 @@ final class TutorialsIT {
                 steps.add(step);
             }
         }
-        follow(new Tutorial(python.page(), python.text(), steps), shell());
+        Shell shell = shell();
+        Tutorial go = new Tutorial(python.page(), python.text(), steps);
+        Walkthrough.follow(go, shell.directory(), shell, Mode.COMPARE_ACROSS_LANGUAGES);
     }
 
     @Test

@@ -27,10 +27,18 @@ public final class Walkthrough {
     /** What to do with the outputs and pictures of a page. Exit codes are checked in every mode. */
     enum Mode {
         COMPARE,
+        /** The page shows the outputs of a node in another language. */
+        COMPARE_ACROSS_LANGUAGES,
         WRITE;
 
         static Mode requested() {
             return "write".equals(System.getProperty("golden")) ? WRITE : COMPARE;
+        }
+
+        String masked(String output) {
+            return this == COMPARE_ACROSS_LANGUAGES
+                    ? ShownOutput.maskedForAnyLanguage(output)
+                    : ShownOutput.masked(output);
         }
     }
 
@@ -55,8 +63,8 @@ public final class Walkthrough {
                     page.replace(start, start + shown.text().length(), ShownOutput.wrapped(result.output()));
                 } else if (shown != null) {
                     assertEquals(
-                            ShownOutput.masked(shown.text()),
-                            ShownOutput.masked(result.output()),
+                            mode.masked(shown.text()),
+                            mode.masked(result.output()),
                             tutorial.page() + " shows another output for\n" + command.script() + HINT);
                 }
             }
