@@ -88,7 +88,8 @@ public final class EngineChoice {
     @Option(
             names = "--maelstrom",
             paramLabel = "DIR",
-            description = "Use the Maelstrom in this directory, without Docker. `--engine local` uses `$MAELSTROM_HOME`.")
+            description =
+                    "Use the Maelstrom in this directory, without Docker. `--engine local` uses `$MAELSTROM_HOME`.")
     private @Nullable Path maelstrom;
 
     @Option(
