@@ -43,6 +43,9 @@ expect 'a reader that closes its pipe in a container' $'first\nrefused' \
   "$(in_container "$writer | { read -r line; exec <&-; echo \$line; sleep 5; }")"
 expect 'a reader that is killed in a container' $'first\nrefused' \
   "$(in_container "$writer > >(exec timeout --foreground -s KILL 2 cat)")"
+# It also keeps the epoll instance of a thread that it has had to poll several times, here because of the other process.
+expect 'a long wait for epoll in a container' $'5000 epoll found a byte\n5000 read it' \
+  "$(in_container 'for _ in {1..30}; do sleep 0.25; done & build/program polls' | tail -n 2)"
 expect 'no stops for pauses in Go' yes "$(run -r build/report build/races pauses; sed -n 's/.*"stops": [0-9][0-9]\{0,1\},.*/yes/p' build/report)"
 expect 'a thread that has no turn' $'bug in virtual-time\n125' "$(run build/races stray | grep -o 'bug in virtual-time'; echo "${PIPESTATUS[0]}")"
 broken_invariant() { run build/invariants "$1" | sed 's/.*broken invariant \([A-Z_]*\):.*/\1/'; echo "${PIPESTATUS[0]}"; }

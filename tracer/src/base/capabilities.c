@@ -57,7 +57,7 @@ static bool has_privileged_ports(void) {
     return !read_proc(first_free, sizeof first_free, "sys/net/ipv4/ip_unprivileged_port_start") || atoi(first_free);
 }
 
-// A program with fewer capabilities than the tracer gets files through core/other_users.c, which needs pidfd_getfd.
+// A program with fewer capabilities than the tracer gets files through core/fd_passing.c, which needs pidfd_getfd.
 static bool may_have_more_than_programs(void) { return syscall(SYS_pidfd_getfd, -1, -1, 0) < 0 && errno == EBADF; }
 
 void drop_host_capabilities(bool has_network_namespace, bool mounts_later) {

@@ -5,7 +5,7 @@
 #include "base/log.h"
 #include "base/proc.h"
 #include "base/run.h"
-#include "core/kept_pipes.h"
+#include "core/kept_files.h"
 #include "core/virtual_pids.h"
 
 #include <errno.h>
@@ -79,7 +79,7 @@ struct process *add_process(pid_t pid, pid_t ppid) {
 
 void remove_thread(struct thread *t) {
     t->state = EXITED;
-    release_pipe(t);
+    release_kept_file(t);
     if (t == shared->current) shared->current = NULL;
     if (shared->table_owner == (uint32_t) thread_index(t) + 1) shared->table_owner = 0;
     if (t == shared->injection_done) shared->injection_done = NULL;

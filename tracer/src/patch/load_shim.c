@@ -2,8 +2,8 @@
 #include "patch/load_shim.h"
 
 #include "arch/registers.h"
+#include "core/fd_passing.h"
 #include "core/memory.h"
-#include "core/other_users.h"
 #include "core/resume.h"
 #include "core/shared_memory.h"
 #include "core/threads.h"

@@ -4,7 +4,7 @@
 #include "base/run.h"
 #include "core/cpu_usage.h"
 #include "core/events.h"
-#include "core/kept_pipes.h"
+#include "core/kept_files.h"
 #include "core/real_time.h"
 #include "core/resume.h"
 #include "core/threads.h"
@@ -55,7 +55,7 @@ static void set_horizon(void) { shared->horizon = waits_for_real_time() ? 0 : (s
 
 static void run_thread(struct thread *t) {
     while (!t->has_stopped && t->state != EXITED) accept_event(t->tid, wait_for_stop(t));
-    release_pipe(t);
+    release_kept_file(t);
     if (t->state == READY) prepare_turn(t);
     if (t->state == READY) update_watchpoints(t);
     if (t->state != READY) return;

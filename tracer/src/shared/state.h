@@ -149,7 +149,7 @@ struct thread {
     uint64_t dispatched_pc;      // Its next stop here is for a syscall that has already been handled,
     uint64_t dispatched_sp;      // provided that it has this stack pointer.
     uint64_t shim_return;        // While it waits in the shim, the program continues at this address.
-    bool needs_preparation;      // Only the tracer may begin its next turn, for breakpoints or a kept pipe.
+    bool needs_preparation;      // Only the tracer may begin its next turn, for breakpoints or a kept file.
     struct account account;      // It sees these ids, if they are simulated.
     struct registers registers;  // The shim fills in only the syscall and the stack pointer.
     struct syscall injected;     // This is the syscall for RESUME_INJECT.

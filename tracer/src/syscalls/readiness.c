@@ -3,7 +3,8 @@
 
 #include "base/run.h"
 #include "core/descriptors.h"
-#include "core/kept_pipes.h"
+#include "core/fd_passing.h"
+#include "core/kept_files.h"
 #include "core/memory.h"
 #include "core/other_users.h"
 #include "core/resume.h"
@@ -82,13 +83,24 @@ static void share_epoll_instance(void) {
     }
 }
 
-// A node has few pipes, and its stored tests may depend on a reader that wakes when its file descriptor is closed.
-static bool should_keep_pipe(struct thread *t) {
-    return is_copying_forbidden && !is_controlled && t->reason == WAIT_READ && waits_for_fd(t);
+static bool waits_in_epoll(struct thread *t) {
+    long call = syscall_number(t);
+    return t->reason == WAIT_POLL && (call == SYS_epoll_wait || call == SYS_epoll_pwait || call == SYS_epoll_pwait2);
+}
+
+static void keep_awaited_file(struct thread *t) {
+    // A node has few files, and its stored tests may depend on a waiter that wakes when its file descriptor is closed.
+    if (!is_copying_forbidden || is_controlled || !waits_for_fd(t)) return;
+    int fd = (int) syscall_arg(t, 0);
+    if (t->reason == WAIT_READ) keep_pipe(t, fd);
+    if (!waits_in_epoll(t)) return;
+    // Only the thread itself can poll an instance that may contain a signalfd.
+    if (uses_signalfd) release_kept_file(t);
+    else keep_epoll_instance(t, fd);
 }
 
 // Stores the events for each thread that waits for a single file descriptor. A thread without events that is still
-// registered afterwards, or that has a kept pipe, cannot continue.
+// registered afterwards, or that has a kept file, cannot continue.
 static void collect_ready_events(short found[MAX_THREADS]) {
     struct epoll_event events[MAX_EVENTS];
     if (epoll_fd < 0) {
@@ -101,9 +113,9 @@ static void collect_ready_events(short found[MAX_THREADS]) {
         found[thread_index(t)] = 0;
         if (is_refused) t->registered_order = 0;
         else if (!uses_signalfd && waits_for_fd(t) && t->registered_order != t->order) register_wait(t);
-        if (should_keep_pipe(t)) keep_pipe(t, (int) syscall_arg(t, 0));
+        keep_awaited_file(t);
     }
-    poll_kept_pipes(found);
+    poll_kept_files(found);
     int count;
     do {
         count = epoll_wait(epoll_fd, events, MAX_EVENTS, 0);
@@ -132,7 +144,7 @@ bool wake_fd_waiter(uint64_t before) {
     FOR_EACH_THREAD (t) {
         if (!waits_for_fd(t) || t->order > before) continue;
         short ready = found[thread_index(t)];
-        if (!ready && t->registered_order != t->order && !has_kept_pipe(t)) ready = poll_waiter(t);
+        if (!ready && t->registered_order != t->order && !has_kept_file(t)) ready = poll_waiter(t);
         polled[count] = (struct pollfd){.revents = ready};
         waiting[count++] = t;
     }
