@@ -29,7 +29,11 @@ public final class Timing {
     /** The same for nodes that are processes, measured with three nodes in Python. */
     private static final double DELIVERIES_TO_PROCESSES_PER_SECOND = 1_000;
 
+    /** The same for Maelstrom in virtual time, from the tests in results/measurements.md. */
+    private static final double TRACED_DELIVERIES_PER_SECOND = 2_000;
+
     private static final double VIRTUAL_START_SECONDS = 0.2;
+    private static final double TRACED_START_SECONDS = 4;
     private static final long LIMIT_FACTOR = 3;
     private static final Duration LIMIT_BASE = Duration.ofMinutes(2);
 
@@ -48,17 +52,22 @@ public final class Timing {
         if (cell.node() instanceof NodeSpec.Missing) {
             return Duration.ZERO;
         }
-        double timeLimit = cell.number(TestOption.TIME_LIMIT);
+        double ops = cell.number(TestOption.TIME_LIMIT) * cell.number(TestOption.RATE);
+        double deliveries = ops * cell.number(TestOption.NODE_COUNT);
         if (CellTask.isVirtual(cell, engine)) {
-            double ops = timeLimit * cell.number(TestOption.RATE);
-            double nodes = cell.number(TestOption.NODE_COUNT);
             double perSecond =
                     cell.node().hasProcesses() ? DELIVERIES_TO_PROCESSES_PER_SECOND : VIRTUAL_DELIVERIES_PER_SECOND;
-            return seconds(VIRTUAL_START_SECONDS + ops * nodes / perSecond);
+            return seconds(VIRTUAL_START_SECONDS + deliveries / perSecond);
         }
+        return engine.isTraced()
+                ? seconds(TRACED_START_SECONDS + deliveries / TRACED_DELIVERIES_PER_SECOND)
+                : onTheRealClock(cell);
+    }
+
+    private static Duration onTheRealClock(Cell cell) {
         double recovery = WorkloadLoader.hasFinalOps(cell.workload()) ? Workloads.RECOVERY_SECONDS : 0;
         double polling = cell.workload().equals("kafka") ? Workloads.RECOVERY_SECONDS : 0;
-        return seconds(HARNESS_SECONDS + timeLimit + recovery + polling);
+        return seconds(HARNESS_SECONDS + cell.number(TestOption.TIME_LIMIT) + recovery + polling);
     }
 
     /** Estimates the wall time of cells that share the cores of an engine, or run in so many jobs. */
@@ -103,13 +112,13 @@ public final class Timing {
     /** The wall time after which a cell is killed: the experiment's timeout, or else several times the estimate. */
     public static Duration limit(Cell cell, Engine engine) {
         boolean isVirtual = CellTask.isRepeatable(cell, engine);
+        // The estimate for Maelstrom in virtual time ignores timers, which can make a long test with few ops slow.
+        Duration expected = engine.isTraced() ? onTheRealClock(cell) : estimate(cell, engine);
         return cell.timeout()
                 .or(() -> cell.node().hasProcesses() && WorkloadLoader.sendsPairs(cell.workload())
                         ? Optional.of(PAIRS_LIMIT)
                         : Optional.empty())
-                .orElseGet(() -> estimate(cell, engine)
-                        .multipliedBy(LIMIT_FACTOR)
-                        .plus(isVirtual ? VIRTUAL_LIMIT_BASE : LIMIT_BASE));
+                .orElseGet(() -> expected.multipliedBy(LIMIT_FACTOR).plus(isVirtual ? VIRTUAL_LIMIT_BASE : LIMIT_BASE));
     }
 
     public static String show(double seconds) {

@@ -20,6 +20,7 @@ public final class FakeEngine implements Engine {
     private final Behaviour behaviour;
     private LoadMonitor.Helpers helpers = LoadMonitor.Helpers.NONE;
     private int cores = 2;
+    private boolean isTraced;
 
     /** How a second run ends. Without a store, nothing is compared. */
     private HarnessOutcome replay = new HarnessOutcome.Ended(0, Optional.empty());
@@ -58,6 +59,17 @@ public final class FakeEngine implements Engine {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Makes this engine a harness that runs in virtual time as a whole. */
+    FakeEngine traced() {
+        isTraced = true;
+        return this;
+    }
+
+    @Override
+    public boolean isTraced() {
+        return isTraced;
     }
 
     @Override

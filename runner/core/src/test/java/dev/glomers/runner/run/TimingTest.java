@@ -3,6 +3,7 @@ package dev.glomers.runner.run;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.engine.HarnessOutcome;
+import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.NodeSpec;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,6 +36,21 @@ final class TimingTest {
         Duration yours = estimate(new NodeSpec.Command(Path.of("/my-node"), List.of()));
         Duration ours = estimate(new NodeSpec.Program("kafka", List.of()));
         assertTrue(yours.compareTo(ours.multipliedBy(10)) > 0, yours + " and " + ours);
+    }
+
+    @Test
+    void maelstromInVirtualTimeSkipsItsWaitsButKeepsItsLimit() {
+        Cell idle = Cells.of(
+                "idle",
+                "broadcast",
+                new NodeSpec.Program("broadcast", List.of()),
+                Map.of("rate", "1", "time-limit", "3600", "node-count", "3"));
+        FakeEngine traced = new FakeEngine(
+                        false, (task, attempt, store) -> new HarnessOutcome.Ended(0, Optional.of(store)))
+                .traced();
+
+        assertTrue(Timing.estimate(idle, traced).compareTo(Duration.ofMinutes(1)) < 0);
+        assertTrue(Timing.limit(idle, traced).compareTo(Duration.ofHours(1)) > 0);
     }
 
     private static Duration estimate(NodeSpec node) {
