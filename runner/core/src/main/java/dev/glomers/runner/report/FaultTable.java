@@ -12,8 +12,6 @@ import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.FaultImpact;
 import dev.glomers.runner.archive.PartitionShape;
 import dev.glomers.runner.archive.Run;
-import dev.glomers.runner.report.analysis.FaultCases;
-import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.report.format.SettingWords;
@@ -27,7 +25,7 @@ import java.util.stream.Stream;
 
 /**
  * Says which kinds of faults stopped the service, and for how long. It counts faults, and not tests. Only the programs
- * that some fault stopped have rows, and not the cases that have {@linkplain FaultCases#withoutCharts only their grid}.
+ * that some fault stopped have rows.
  *
  * @param columns the node counts, since they decide what a fault leaves of a cluster
  * @param schedules how many of the counted faults are copies of each other
@@ -96,9 +94,7 @@ public record FaultTable(List<String> columns, List<Row> rows, FaultSchedules sc
         }
     }
 
-    static FaultTable of(Variation variation) {
-        Run run = variation.run();
-        List<String> onlyInGrid = FaultCases.of(variation).withoutCharts();
+    static FaultTable of(Run run) {
         List<FaultSchedule.Member> tests = new ArrayList<>();
         List<Injected> injections = new ArrayList<>();
         for (List<CellRecord> ofCase :
@@ -107,9 +103,6 @@ public record FaultTable(List<String> columns, List<Row> rows, FaultSchedules sc
             for (FaultSchedule.Member test : withFaults(run, ofCase)) {
                 String system = Axes.labelWithCase(test.cell(), programs);
                 tests.add(test);
-                if (onlyInGrid.contains(test.cell().name())) {
-                    continue;
-                }
                 test.faults().stream()
                         .filter(impact -> impact.shape() != PartitionShape.NO_CUT)
                         .forEach(impact -> injections.add(new Injected(system, test.cell(), impact)));

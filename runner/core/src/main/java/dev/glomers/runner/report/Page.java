@@ -77,7 +77,7 @@ public record Page(
                 RunConclusion.of(variation),
                 new Setup(variation).ofRun(),
                 Answer.of(variation),
-                isMatrix ? FaultTable.of(variation) : FaultTable.NONE,
+                isMatrix ? FaultTable.of(variation.run()) : FaultTable.NONE,
                 hasCharts && tuned != null ? TradeoffPicture.of(tuned, addresses::of) : List.of(),
                 hasCharts && CaseSummary.isMatrix(variation) ? EffectTable.csv(run) : "",
                 tuned,
