@@ -53,14 +53,13 @@
 !{boolean isCompared = section.rows().stream().anyMatch(row -> !row.comparisons().isEmpty());}
 <div class="long" tabindex="0" role="region" aria-label="runs of ${section.name()}">
 <table class="runs">
-<thead><tr><th scope="col">began (UTC)</th><th scope="col">as expected</th><th scope="col">engine</th><th scope="col">ran on</th><th scope="col">version</th>@if(isCompared)<th scope="col">compared</th>@endif<th scope="col"><span class="hidden">remark</span></th></tr></thead>
+<thead><tr><th scope="col">began (UTC)</th><th scope="col">as expected</th><th scope="col">ran on</th><th scope="col">version</th>@if(isCompared)<th scope="col">compared</th>@endif<th scope="col"><span class="hidden">remark</span></th></tr></thead>
 <tbody>
 @for(ArchiveReport.Row row : section.rows())
 <tr data-run="${row.name()}">
 <th scope="row">@if(row.link().isEmpty())${ArchiveReport.date(row.summary().start())}@else<a href="${row.link()}">${ArchiveReport.date(row.summary().start())}</a>@endif</th>
 <td class="${row.mark().label()}"><b>${row.mark().sign()}</b> ${row.grade()}</td>
-<td>${EngineNames.shown(row.summary().engine())}</td>
-<td>${HarnessKind.shown(row.summary().harness())}</td>
+<td>${EngineNames.withHarness(row.summary().engine(), row.summary().harness())}</td>
 <td class="commit">${ProvenanceLines.version(row.summary().provenance())}</td>
 @if(isCompared)
 <td class="compared">@for(var link : row.comparisons())<span><a href="${link.href()}">${link.text()}</a> </span>@endfor</td>

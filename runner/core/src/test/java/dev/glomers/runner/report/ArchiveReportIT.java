@@ -87,7 +87,7 @@ final class ArchiveReportIT {
     }
 
     @Test
-    void everyRunIsThereWithItsDateGradeEngineHarnessAndCommit() throws IOException {
+    void everyRunIsThereWithItsDateGradeHarnessAndCommit() throws IOException {
         Path run = SampleRuns.gossipGlomers(archive());
         Reports.write(Archive.read(run));
 
@@ -98,7 +98,6 @@ final class ArchiveReportIT {
                 "Do our node programs pass the fly.io challenges within their limits?",
                 "<a href=\"gossip-glomers/20261123T103000Z/report.html\">2026-11-23 10:30</a>",
                 "<td class=\"over\"><b>▲</b> incomplete</td>",
-                "<td>simulator</td>",
                 "<td>simulator 1.0.0</td>",
                 "<td class=\"commit\">896a71c</td>",
                 "7 of 8 tests ran, 1 missed")) {

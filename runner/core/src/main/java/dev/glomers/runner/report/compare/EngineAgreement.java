@@ -122,6 +122,9 @@ record EngineAgreement(RunComparison run, int tests, List<Difference> otherVerdi
             return "In the other %s, the tests of one engine vary as much from seed to seed.".formatted(outside);
         }
         Difference first = unexplained.get(0).row();
+        if (outside == 1) {
+            return "The remaining one is %s in %s.".formatted(first.what(), first.where());
+        }
         return "Variation between seeds does not account for %s of the other %s: %s in %s%s."
                 .formatted(
                         unexplained.size(),
