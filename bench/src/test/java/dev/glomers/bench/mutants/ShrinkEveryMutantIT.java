@@ -65,12 +65,15 @@ class ShrinkEveryMutantIT {
                     .orElseThrow();
             reductions.add(shrink(failed.plan(), TRIALS));
         }
+        // A correct node may refuse each op of a short test too, so the shrinker leaves this one's test as it is.
+        boolean isShrinkable = !mutant.name().equals("never swaps");
         // So few trials do not suffice for every single failure.
-        assertTrue(
+        assertEquals(
+                isShrinkable,
                 reductions.stream()
                         .anyMatch(
                                 each -> each.smallest().ops() < each.original().ops()),
-                "no op was removed in any cluster");
+                "whether an op was removed in some cluster");
     }
 
     /** A hunt for each of these in other clusters would take minutes. */

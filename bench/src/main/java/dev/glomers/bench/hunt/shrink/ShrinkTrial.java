@@ -60,6 +60,11 @@ final class ShrinkTrial implements SessionObserver {
         this(run.plan(), Optional.of(run.scenario()), isHasty);
     }
 
+    /** A trial of the same test, which has not run yet. */
+    ShrinkTrial again() {
+        return new ShrinkTrial(plan, scenario, isHasty);
+    }
+
     /** Runs the test. All other methods describe the last run. */
     TestResult play() {
         result = Session.run(plan, scenario, recording, this);

@@ -181,8 +181,10 @@ public final class Shrinking {
         if (isConfirmed) {
             return runs;
         }
+        // In a scenario, refused ops are no failure if other ops succeed. So only the test itself can show them again.
         return (int) IntStream.range(0, runs)
-                .filter(run -> smallest.repeat(failsOnce))
+                .filter(run ->
+                        isOnlyRefused ? smallest.repeat(original.again(), failsOnce) : smallest.repeat(failsOnce))
                 .count();
     }
 

@@ -160,7 +160,11 @@ final class SmallestRun {
 
     /** Runs the smallest run again, outside the budget. Returns whether it fails in this sense. */
     boolean repeat(Predicate<ShrinkTrial> failsAgain) {
-        ShrinkTrial trial = new ShrinkTrial(smallest, false);
+        return repeat(new ShrinkTrial(smallest, false), failsAgain);
+    }
+
+    /** The same for a trial that stands for the smallest run. */
+    boolean repeat(ShrinkTrial trial, Predicate<ShrinkTrial> failsAgain) {
         boolean hasFailed = control.await(() -> failsAgain.test(trial)).orElse(false);
         evidence = hasFailed ? trial : evidence;
         return hasFailed;
