@@ -17,6 +17,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -64,10 +65,14 @@ class RacesIT {
     }
 
     /** The sites depend on the compiler and on the processor, so no single seed fails everywhere. */
-    private BenchRun firstFailure(String commandLine) {
+    private Stream<BenchRun> failures(String commandLine) {
         return IntStream.rangeClosed(1, 10)
                 .mapToObj(seed -> BenchRun.of(directory, commandLine.replace("SEED", "--preempt --seed " + seed)))
-                .filter(run -> run.exitCode() != Bench.VALID)
+                .filter(run -> run.exitCode() != Bench.VALID);
+    }
+
+    private BenchRun firstFailure(String commandLine) {
+        return failures(commandLine)
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("Ten seeds have passed: " + commandLine));
     }
@@ -291,9 +296,10 @@ class RacesIT {
     @Tag("release")
     void theCheckOfGoForConcurrentMapAccessFires() throws Exception {
         build("go", "build", "-o", "kafka", SOURCES.resolve("kafka.go").toString());
-        BenchRun run = firstFailure("test -w kafka --node-count 1 --concurrency 2n --rate 1000 --time-limit 10 SEED"
-                + " --bin " + built.resolve("kafka"));
+        String test = "test -w kafka --node-count 1 --concurrency 2n --rate 1000 --time-limit 10 SEED --bin "
+                + built.resolve("kafka");
 
-        assertTrue(run.console().contains("fatal error: concurrent map"), run::toString);
+        // With other seeds, the missing lock gives two messages the same offset.
+        assertTrue(failures(test).anyMatch(run -> run.console().contains("fatal error: concurrent map")));
     }
 }

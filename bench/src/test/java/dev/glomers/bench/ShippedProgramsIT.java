@@ -7,6 +7,7 @@ import dev.glomers.bench.nodes.ShippedNodes;
 import dev.glomers.bench.result.FailureKind;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
+import dev.glomers.checkers.MissingEvidence;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.protocol.Programs;
@@ -151,7 +152,8 @@ class ShippedProgramsIT {
         boolean mayNeverSucceed =
                 hunt != Hunt.SEEDS || ON_RAFT.contains(outcome.plan().workload().name());
         return outcome instanceof Outcome.Judged judged && judged.verdict().validity() == Validity.VALID
-                || mayNeverSucceed && (FailureKind.of(outcome.verdict()).isOnlyMissingReplies() || hadNoTime(outcome));
+                || mayNeverSucceed && (FailureKind.of(outcome.verdict()).isOnlyMissingReplies() || hadNoTime(outcome))
+                || wasStarved(outcome, hunt);
     }
 
     /** Whether no reply was wrong, but faults left too little time for some. */
@@ -159,6 +161,11 @@ class ShippedProgramsIT {
         return outcome instanceof Outcome.Judged judged
                 && !Boolean.FALSE.equals(Edn.at(judged.verdict().results(), "workload", "valid?"))
                 && Validity.UNKNOWN.toEdn().equals(Edn.at(judged.verdict().results(), "stats", "valid?"));
+    }
+
+    /** A swarm can begin faults so often that too few ops succeed for a verdict. */
+    private static boolean wasStarved(Outcome outcome, Hunt hunt) {
+        return hunt == Hunt.SWARM && MissingEvidence.explains(outcome.verdict());
     }
 
     private static String report(List<Outcome> failed) {
