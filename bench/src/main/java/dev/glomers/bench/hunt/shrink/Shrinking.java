@@ -214,7 +214,9 @@ public final class Shrinking {
     /** What the messages of the smallest run show. Neither a changed value nor those of a muted node can be followed. */
     List<String> explain(Spacetime picture) {
         if (isOnlyRefused) {
-            return List.of("This test cannot be shrunk, because a correct node may refuse each op of a short one too.");
+            return List.of(
+                    "This test cannot be shrunk, because a correct node may refuse each op of a short one too."
+                            + " For that reason, its scenario may not show the failure. To check a fix, repeat the whole test.");
         }
         boolean isTraceable = result().history().flatMap(UnsentValues::remark).isEmpty()
                 && result().evidence().muted().isEmpty();
