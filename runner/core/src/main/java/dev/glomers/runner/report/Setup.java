@@ -26,7 +26,7 @@ import java.util.Set;
 /** Says in one line what was tested: the programs, the options that stay the same, and the axes of the matrix. */
 final class Setup {
     private static final String SEPARATOR = " · ";
-    private static final int MAX_LISTED = 6;
+    private static final int MAX_LISTED = 8;
     private static final int MAX_VALUE_LENGTH = 60;
     private static final List<String> FIRST_OPTIONS = List.of("node-count", "rate", "time-limit", "latency", "nemesis");
 
@@ -156,7 +156,7 @@ final class Setup {
                 .limit(MAX_LISTED)
                 .forEach(value -> items.add(Cut.at(value.replace(',', '+'), MAX_VALUE_LENGTH)));
         if (values.size() > MAX_LISTED) {
-            items.add((values.size() - MAX_LISTED) + " more");
+            items.add(Plural.of(values.size() - MAX_LISTED, "other"));
         }
         if (values.size() > MAX_LISTED && Axes.areNumbers(values)) {
             return values.get(0) + " to " + values.get(values.size() - 1);

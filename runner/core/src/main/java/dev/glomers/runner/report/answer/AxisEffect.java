@@ -258,7 +258,7 @@ record AxisEffect(Dimension axis, List<Contest> contests, Metric metric, Compari
         if (to > from && axis.name().equals(TestOption.LATENCY.label()) && metric.unit() == Metric.Unit.MILLIS) {
             double slope = (judged.after() - judged.before()) / (to - from);
             return follows(change, number -> judged.before() + slope * (number - from))
-                    ? ", " + UnitFormat.threeDigits(Math.abs(slope)) + " ms per ms on average"
+                    ? ", on average " + UnitFormat.threeDigits(Math.abs(slope)) + " ms for each ms of latency"
                     : largestStep(change);
         }
         double doublings = StrictMath.log(to / from) / StrictMath.log(2);

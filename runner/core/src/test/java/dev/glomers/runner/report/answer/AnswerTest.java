@@ -226,7 +226,7 @@ final class AnswerTest {
         choose("latency", Metric.STABLE_MAX);
 
         assertEquals(4, rows().size());
-        assertSays("rose for line (0 → 1,600 ms, 8 ms per ms on average)");
+        assertSays("rose for line (0 → 1,600 ms, on average 8 ms for each ms of latency)");
         assertSays("holds throughout for star; holds up to 50 ms of latency (not with 100) for line.");
     }
 
