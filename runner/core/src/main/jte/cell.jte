@@ -235,7 +235,7 @@ $unsafe{Chart.shapes()}
 <section id="provenance">
 <h2>Provenance</h2>
 <dl class="facts">
-<div><dt>engine</dt><dd>${EngineNames.shown(cell.engine())}</dd></div>
+<div><dt>engine</dt><dd>${EngineNames.shown(cell.engine(), cell.harness())}</dd></div>
 <div><dt>ran on</dt><dd>${HarnessKind.shown(cell.harness())}</dd></div>
 @if(cell.maelstromVerdict() != null)
 <div><dt>Maelstrom's verdict</dt><dd>${cell.maelstromVerdict().label()}</dd></div>

@@ -1,4 +1,3 @@
-@import dev.glomers.runner.archive.HarnessKind
 @import dev.glomers.runner.report.Assets
 @import dev.glomers.runner.report.CellPage
 @import dev.glomers.runner.report.format.CheckedExpectation
@@ -84,7 +83,7 @@
 @endfor
 <section id="provenance">
 <dl class="facts">
-<div><dt>judged by</dt><dd>${HarnessKind.shown(manifest.harness())}, engine ${EngineNames.shown(manifest.engine())}</dd></div>
+<div><dt>judged by</dt><dd>${EngineNames.withHarness(manifest.engine(), manifest.harness())}</dd></div>
 <div><dt>run</dt><dd>${manifest.experiment()}/${manifest.runId()}</dd></div>
 <div><dt>started</dt><dd>${manifest.start().truncatedTo(java.time.temporal.ChronoUnit.SECONDS).toString()}</dd></div>
 </dl>

@@ -195,7 +195,7 @@ final class DaemonsIT {
             Ended directory = glomers(environment, "run", "x.yaml", "--engine", "maelstrom", "--maelstrom", ".");
 
             assertTrue(image.output().contains("found the simulator in Maelstrom's place"), image.output());
-            assertTrue(directory.output().startsWith("the engine local can't run here"), directory.output());
+            assertTrue(directory.output().startsWith("Maelstrom can't run without Docker"), directory.output());
             assertEquals(List.of(), daemon.created());
         }
     }
@@ -270,10 +270,10 @@ final class DaemonsIT {
 
         assertEquals(3, docker.exitCode(), docker.output());
         assertEquals(
-                "the engine docker can't run here: " + why,
+                "Maelstrom can't run in Docker: " + why,
                 docker.output().lines().findFirst().orElse(""));
         assertEquals(0, doctor.exitCode(), doctor.output());
-        assertTrue(doctor.output().contains("✗ docker     " + why), doctor.output());
+        assertTrue(doctor.output().contains("✗ maelstrom  in Docker: " + why), doctor.output());
     }
 
     @Test
@@ -284,8 +284,7 @@ final class DaemonsIT {
 
         assertEquals(3, run.exitCode(), run.output());
         assertTrue(
-                run.output().startsWith("the engine docker can't run here: DOCKER_TLS_VERIFY is set, but "),
-                run.output());
+                run.output().startsWith("Maelstrom can't run in Docker: DOCKER_TLS_VERIFY is set, but "), run.output());
     }
 
     @Test

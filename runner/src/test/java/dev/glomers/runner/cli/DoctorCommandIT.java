@@ -10,7 +10,6 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.glomers.bench.needs.Need;
-import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.machine.DoctorCommand.MachineReport;
 import java.io.IOException;
@@ -21,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -61,7 +61,8 @@ final class DoctorCommandIT {
         JsonNode json = new JsonMapper().readTree(said("doctor", "--json"));
 
         for (JsonNode engine : json.path("engines")) {
-            String name = EngineNames.shown(engine.path("name").stringValue());
+            String name = Map.of("docker", "maelstrom  in Docker:", "local", "maelstrom  without Docker:")
+                    .getOrDefault(engine.path("name").stringValue(), "simulator");
             String first = engine.path("works").booleanValue()
                     ? engine.path("summary").stringValue()
                     : engine.path("missing").path(0).stringValue();

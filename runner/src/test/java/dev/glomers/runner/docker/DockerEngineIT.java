@@ -209,7 +209,7 @@ final class DockerEngineIT {
                 .run()
                 .expect(3);
 
-        assertTrue(ended.output().contains("the engine docker can't run here"), ended.output());
+        assertTrue(ended.output().contains("Maelstrom can't run in Docker"), ended.output());
         assertTrue(
                 ended.output().contains("no Docker daemon answers at DOCKER_HOST=tcp://localhost:1"), ended.output());
     }

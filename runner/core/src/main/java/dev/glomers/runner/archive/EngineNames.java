@@ -1,6 +1,11 @@
 package dev.glomers.runner.archive;
 
-/** The engine that users know as {@code simulator} has the name {@code embedded} in JSON, CSV and SQL. */
+import java.util.Optional;
+
+/**
+ * Users know two engines, {@code simulator} and {@code maelstrom}. In JSON, CSV and SQL, the first has the name {@code
+ * embedded}, and the second {@code docker} or {@code local}.
+ */
 public final class EngineNames {
     public static final String STORED_SIMULATOR = "embedded";
 
@@ -9,9 +14,24 @@ public final class EngineNames {
 
     private EngineNames() {}
 
-    /** The name of a stored engine for messages, pages and commands. */
-    public static String shown(String stored) {
+    /** The value of {@code --engine} that chooses exactly this stored engine. */
+    public static String option(String stored) {
         return stored.equals(STORED_SIMULATOR) ? "simulator" : stored;
+    }
+
+    /** The name of a stored engine for lists and pages. It is not {@code maelstrom} if another program stood in for that. */
+    public static String shown(String stored, String harness) {
+        boolean isMaelstrom = place(stored).isPresent() && HarnessKind.of(harness) == HarnessKind.MAELSTROM;
+        return isMaelstrom ? MAELSTROM : option(stored);
+    }
+
+    /** Where a stored engine runs Maelstrom: {@code in Docker}. Empty for the simulator, and for imported tests. */
+    public static Optional<String> place(String stored) {
+        return switch (stored) {
+            case "docker" -> Optional.of("in Docker");
+            case "local" -> Optional.of("without Docker");
+            default -> Optional.empty();
+        };
     }
 
     /**

@@ -113,7 +113,7 @@ record PageData(Variation variation, CellAddresses addresses, int longestText, M
                 each(cell -> cell.status().isStarted() ? cell.duration().toMillis() / 1000.0 : null));
         columns.put("seed", each(CellRecord::seed));
         columns.put("exitCode", each(CellRecord::exitCode));
-        columns.put("engine", each(cell -> word(EngineNames.shown(cell.engine()))));
+        columns.put("engine", each(cell -> word(EngineNames.shown(cell.engine(), cell.harness()))));
         columns.put("harness", each(cell -> word(HarnessKind.shown(cell.harness()))));
         columns.put("executable", each(cell -> word(cell.harness().split(" ", 2)[0])));
         columns.put("argv", each(cell -> cell.argv().stream().map(this::word).toList()));

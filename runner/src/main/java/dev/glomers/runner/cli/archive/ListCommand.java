@@ -133,7 +133,8 @@ public final class ListCommand extends ArchiveCommand {
                 summary.end() == null ? state(directory) : ""));
         remarks.removeIf(String::isEmpty);
         String passed = met + "/" + (met + run.count("grade", Grade.MISSED.label()));
-        return new Row(directory, summary, passed, Terminal.printable(EngineNames.shown(summary.engine())), remarks);
+        String engine = EngineNames.shown(summary.engine(), summary.harness());
+        return new Row(directory, summary, passed, Terminal.printable(engine), remarks);
     }
 
     private static String state(Path directory) {

@@ -56,7 +56,9 @@ public final class DoctorCommand extends ArchiveCommand {
         terminal().println("Engines");
         for (EngineChoice.Status engine : report.engines()) {
             List<String> lines = engine.works() ? List.of(engine.summary()) : engine.missing();
-            print(new Check(EngineNames.shown(engine.name()), engine.works(), lines.get(0)));
+            print(EngineNames.place(engine.name())
+                    .map(place -> new Check(EngineNames.MAELSTROM, engine.works(), place + ": " + lines.get(0)))
+                    .orElseGet(() -> new Check(EngineNames.option(engine.name()), engine.works(), lines.get(0))));
             lines.stream().skip(1).forEach(more -> terminal().println(INDENT + more));
         }
         if (!report.daemon().isEmpty()) {

@@ -71,7 +71,7 @@ public final class EngineChoice {
     static final class NameConverter implements ITypeConverter<Name> {
         @Override
         public Name convert(String text) {
-            return Name.valueOf(EngineNames.shown(text));
+            return Name.valueOf(EngineNames.option(text));
         }
     }
 
@@ -146,8 +146,9 @@ public final class EngineChoice {
 
         private void require() {
             if (!works) {
-                throw UserError.ofMachine("the engine " + name + " can't run here: " + String.join("\n    ", missing)
-                        + "\n    glomers doctor shows which engines can");
+                throw UserError.ofMachine(
+                        "Maelstrom can't run " + EngineNames.place(name).orElseThrow() + ": "
+                                + String.join("\n    ", missing) + "\n    glomers doctor shows which engines can");
             }
         }
     }

@@ -83,7 +83,7 @@ record DockerRunCommand(
     private String typedEngine() {
         return !RunClock.isOfBench(manifest) && facts().containsKey(RunManifest.VERSION)
                 ? EngineNames.MAELSTROM
-                : EngineNames.shown(engine(manifest));
+                : EngineNames.option(engine(manifest));
     }
 
     private boolean hasBuiltNodes() {

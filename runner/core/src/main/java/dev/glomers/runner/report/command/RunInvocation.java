@@ -77,7 +77,7 @@ record RunInvocation(RunManifest manifest, Path directory) {
     /** The name for {@code --engine}. An image that has the simulator in Maelstrom's place needs {@code docker}. */
     private String typed(String engine) {
         boolean isStandIn = manifest.engine().equals("docker") && RunClock.isOfBench(manifest);
-        return engine.equals("docker") && !isStandIn ? EngineNames.MAELSTROM : EngineNames.shown(engine);
+        return engine.equals("docker") && !isStandIn ? EngineNames.MAELSTROM : EngineNames.option(engine);
     }
 
     /** The options on which the cell's history and grade depend, wherever the engine runs. */

@@ -90,7 +90,12 @@ public final class ProvenanceLines {
     public static Map<String, String> of(RunManifest manifest) {
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("harness", HarnessKind.shown(manifest.harness()));
-        facts.put("engine", EngineNames.shown(manifest.engine()) + " (" + manifest.engineReason() + ")");
+        String engine = EngineNames.shown(manifest.engine(), manifest.harness());
+        String place = EngineNames.place(manifest.engine())
+                .filter(any -> engine.equals(EngineNames.MAELSTROM))
+                .map(words -> " " + words)
+                .orElse("");
+        facts.put("engine", engine + place + " (" + manifest.engineReason() + ")");
         facts.put("seed", Long.toString(manifest.seed()));
         facts.put("started", manifest.start().truncatedTo(ChronoUnit.SECONDS).toString());
         if (manifest.end() != null) {

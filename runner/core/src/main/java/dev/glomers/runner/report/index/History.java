@@ -3,6 +3,7 @@ package dev.glomers.runner.report.index;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunClock;
@@ -38,9 +39,11 @@ public record History(List<Entry> runs) {
                     CellGroup.by(run.cells(), cell -> CellGroup.idWithoutRepetition(cell.id(), cell.parameters())));
         }
 
-        /** What the runs of a history share: {@code on Maelstrom (docker) in virtual time}. */
+        /** What the runs of a history share: {@code on Maelstrom (in Docker) in virtual time}. */
         String setting() {
-            String engine = listed.isOnMaelstrom() ? " (" + listed.summary().engine() + ") " : " ";
+            String stored = listed.summary().engine();
+            String engine =
+                    listed.isOnMaelstrom() ? " (" + EngineNames.place(stored).orElse(stored) + ") " : " ";
             return SafeText.visible(("on " + listed.harness() + engine
                                     + RunClock.of(run.manifest()).phrase())
                             .strip()
