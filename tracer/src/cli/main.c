@@ -56,7 +56,7 @@ static const char usage[] =
     "                    [-U UID:GID] [-f HOSTS] [-c SECONDS] [-H NAME [-B N] [-m DIRECTORY] [-o DIRECTORY]... [-k PATH]...\n"
     "                    [-g DIRECTORY]... [-I ROOT [-A IDS] [-S TABLE] [-V VOLUME]...] [-j MODE] [-J OPTION]...]\n"
     "                    [-T DIRECTORY] [-d DIRECTORY [-D FILE] [-E MODEL] [-F FAULT]...]\n"
-    "                    [-R RECORD [-M TEXT]...] [-L LIST] [-N] [-v] COMMAND [ARGUMENT]...\n"
+    "                    [-R RECORD [-M TEXT]...] [-L LIST [-K PROGRAM]] [-N] [-v] COMMAND [ARGUMENT]...\n"
     "       virtual-time -d DIRECTORY -D FILE [-E MODEL] [-t NANOS] -F 'power-failure [SEED]'\n"
     "       virtual-time -C RECORD RECORD [RECORD RECORD]...\n"
     "  -s  which run of the command this is: the same seed gives the same run\n"
@@ -98,7 +98,8 @@ static const char usage[] =
     "  -J  with -H: a further option for each JVM\n"
     "  -R  a file for a record of all syscalls\n"
     "  -M  with -R: a text that appears as * in the record, such as a directory whose name differs between runs\n"
-    "  -L  with -H: a file for a list of the paths that programs use\n"
+    "  -L  a file for a list of the paths that programs use\n"
+    "  -K  with -L: only the processes that the command starts from this program are listed, with their descendants\n"
     "  -C  compares the records of two runs, a pair for each node, and names the first divergence\n"
     "  -N  with -n: names the program and the syscall before each report of nondeterminism\n"
     "  -v  says on stderr what the tracer does; twice: names each syscall\n";
@@ -122,7 +123,7 @@ static _Noreturn void fail_with_usage(void) {
 // Holds the options that take effect only after all of them have been parsed.
 struct options {
     char **command;
-    const char *report_path, *record_path, *used_files_path, *policy, *account;
+    const char *report_path, *record_path, *used_files_path, *listed_program, *policy, *account;
     const char *host_name, *machine_directory, *address, *more_hosts, *registry, *image;
     const char *timed_directory, *disk_directory, *own_directories[MAX_OWN_DIRECTORIES];
     int own_directory_count;
@@ -137,7 +138,7 @@ static struct options parse_options(int argc, char **argv) {
     struct options options = {.policy = "refuse", .date = DEFAULT_DATE, .startup_cpu = ANY_CPU};
     for (int option;
          (option =
-              getopt(argc, argv, "+s:t:e:O:Z:W:Pyp:b:r:na:wli:u:U:f:T:d:D:E:F:c:H:B:m:o:k:g:I:A:S:V:j:J:R:M:L:CNv"))
+              getopt(argc, argv, "+s:t:e:O:Z:W:Pyp:b:r:na:wli:u:U:f:T:d:D:E:F:c:H:B:m:o:k:g:I:A:S:V:j:J:R:M:L:K:CNv"))
          > 0;) {
         switch (option) {
         case 's': seed = parse_number(optarg); break;
@@ -197,6 +198,7 @@ static struct options parse_options(int argc, char **argv) {
         case 'c': max_computation_seconds = parse_number(optarg); break;
         case 'R': options.record_path = optarg; break;
         case 'L': options.used_files_path = optarg; break;
+        case 'K': options.listed_program = optarg; break;
         case 'M': mask_in_record(optarg); break;
         case 'C': options.compares = true; break;
         case 'N': emits_causes = true; break;
@@ -217,6 +219,7 @@ static void run_command(char **command) {
     launch(command, (int[]){STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO}, 3, NULL);
     do {
         run_until_idle(NEVER);
+        note_logged_paths();
     } while (advance_clock(NEVER));
     end_disk_step();
 }
@@ -246,7 +249,7 @@ int main(int argc, char **argv) {
     create_shared_memory(seed, options.start, options.date);
     shared->clock_offset = options.clock_offset;
     shared->uptime_offset = options.uptime_offset;
-    if (options.used_files_path) list_used_files_in(options.used_files_path);
+    if (options.used_files_path) list_used_files_in(options.used_files_path, options.listed_program);
     if (options.record_path) start_recording(options.record_path);
     if (options.has_address) set_isolation_policy(options.policy);
     if (options.host_name) seal_machine(&options);
@@ -265,6 +268,7 @@ int main(int argc, char **argv) {
     if (options.is_node) control_node(options.command);
     else run_command(options.command);
     stop_watchdog();
+    note_logged_paths();
     if (options.report_path) write_report(options.report_path);
     if (exit_status >= 0) return exit_code(exit_status);
     if (options.is_node) return 0;

@@ -18,6 +18,7 @@
 #include "isolation/policy.h"
 #include "jvm/archives.h"
 #include "jvm/options.h"
+#include "machine/used_files.h"
 #include "net/tcp.h"
 #include "net/traffic.h"
 #include "protocol/protocol.h"
@@ -150,6 +151,7 @@ static void run_step(nanos time, nanos steps_end, nanos continues_until) {
     } while (exit_status < 0
              && (feed_input() || receive_packets() || has_made_room
                  || (!pipe_was_full && !first_ready() && advance_clock(shared->goal))));
+    note_logged_paths();
     if (exit_status >= 0) finish_stop();
     receive_packets();
     if (exit_status >= 0) finish_traffic();

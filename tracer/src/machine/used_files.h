@@ -1,14 +1,25 @@
 // Lists the paths of the host that a node's programs use, so that the controller can tell later whether any of its
-// inputs has changed. SEALED.md describes the list.
+// inputs has changed. Listing does not change the run. SEALED.md describes the list.
 #pragma once
 
 #include "shared/state.h"
 
-// Appends the list to this file. Call it before the tracer enters any namespace.
-void list_used_files_in(const char *path);
+// Appends the list to this file. Unless `program` is null, only the processes that the command starts from that file
+// count, with their descendants. Call it before the tracer enters any namespace.
+void list_used_files_in(const char *path, const char *program);
+
+// Returns whether there is a list.
+bool has_list_of_used_files(void);
 
 // Declares that the directory `source` has also been mounted at `target`.
 void note_mirror(const char *source, const char *target);
 
+// Lists the files that the kernel has opened for an execve. The arguments are the addresses of the path that the call
+// has named, and of argv[0].
+void note_executed_file(struct thread *t, uint64_t path, uint64_t first_argument);
+
 // Looks at any syscall before its handler does, and lists the path that it uses.
 void note_used_file(struct thread *t);
+
+// Lists the paths that the shim has logged. The tracer must have the turn.
+void note_logged_paths(void);

@@ -11,6 +11,7 @@
 #include "machine/accounts.h"
 #include "machine/fixed_paths.h"
 #include "machine/randomness.h"
+#include "machine/used_files.h"
 #include "patch/cycle_counter.h"
 #include "patch/executables.h"
 #include "patch/load_shim.h"
@@ -57,13 +58,14 @@ static void reset_program_state(struct thread *t) {
 static uint64_t rewrite_auxiliary_vector(struct thread *t) {
     struct page page = {0};
     // The stack starts with argc, argv and the environment. Both lists end with a null pointer.
-    uint64_t at = REG_SP(&t->registers);
+    uint64_t at = REG_SP(&t->registers), first_argument = word_at(t, &page, at + 8);
     at += 8 * (word_at(t, &page, at) + 2);
     while (word_at(t, &page, at)) at += 8;
     for (at += 8; word_at(t, &page, at) != AT_NULL; at += 16) {
         uint64_t entry[] = {word_at(t, &page, at), word_at(t, &page, at + 8)};
         if (entry[0] == AT_RANDOM) replace_at_random(t, entry[1]);
         if (entry[0] == AT_PHDR) inspect_executable(t, entry[1]);
+        if (entry[0] == AT_EXECFN) note_executed_file(t, entry[1], first_argument);
         if (entry[0] != AT_SYSINFO_EHDR) continue;
         entry[1] = load_shim(t, entry[1]);
         if (!entry[1]) entry[0] = AT_IGNORE;

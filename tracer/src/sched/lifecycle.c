@@ -60,6 +60,7 @@ void on_clone_event(struct thread *parent, int event) {
     struct thread *child = find_or_add_thread((pid_t) tid);
     uint64_t flags = clone_flags(parent, child);
     child->account = parent->account;
+    child->lists_used_files = parent->lists_used_files;
     if (flags & CLONE_THREAD) {
         join_process(child, parent->process);
         counters.threads++;

@@ -43,7 +43,6 @@ struct sealed_machine {
     bool is_enabled;
     bool simulates_accounts;            // machine/accounts.h says to whom files then appear to belong.
     bool watches_files;                 // The tracer watches files that programs may write.
-    bool lists_used_files;              // The shim must leave all calls with paths to the tracer.
     int64_t real_start;                 // The run began at this real time.
     uint64_t proc_device, sys_device;   // The files on these devices have no meaningful times.
     uint64_t shm_device;                // This is the device of the node's own /dev/shm, or 0.

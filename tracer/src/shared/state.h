@@ -4,6 +4,7 @@
 
 #include "arch/registers.h"
 #include "shared/nanos.h"
+#include "shared/path_log.h"
 #include "shared/sealed.h"
 
 #include <stdbool.h>
@@ -132,6 +133,7 @@ struct thread {
     bool is_name_checked;        // The shim has looked at its name,
     bool is_jit_compiler;        // and has found that it compiles code for the other threads of a JVM.
     bool yields_to_waiter;       // It was descheduled, and lets the next thread that it wakes go first.
+    bool lists_used_files;       // The paths that it uses belong in the list of machine/used_files.h.
     uint64_t interrupted_turn;   // The tracer last sent it PTRACE_INTERRUPT in this turn.
     uint64_t sleeping_arg;       // This is the first argument of the syscall in which it slept then.
     bool is_spinning;            // It was interrupted because it computed while no time passed.
@@ -208,6 +210,7 @@ struct shared_memory {
     struct timerfd_setting timerfd_setting;
     int netlink_fds[NETLINK_SLOTS];  // A slot has 1 plus a file descriptor, or 0.
     struct sealed_machine sealed;
+    struct path_log path_log;
 };
 
 // Points to the shared memory. It is a constant because the shim cannot have global variables.

@@ -47,7 +47,7 @@ static bool call_handler(struct thread *t, struct syscall *call) {
     case SYS_clock_nanosleep: return shim_sleep(t, call);
     case SYS_timerfd_settime: return shim_set_timerfd(t, call);
     case SYS_open:
-    case SYS_openat: return shim_open(call, call->number == SYS_openat);
+    case SYS_openat: return shim_open(t, call, call->number == SYS_openat);
     case SYS_stat:
     case SYS_lstat:
     case SYS_access:

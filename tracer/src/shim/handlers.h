@@ -48,4 +48,7 @@ bool shim_file_status(struct syscall *call);
 
 // Handles open and openat, whose path is the argument at `index`, if they open a regular file or a directory for
 // reading. Opening anything else, such as a FIFO, may block in the kernel.
-bool shim_open(struct syscall *call, int index);
+bool shim_open(struct thread *t, struct syscall *call, int index);
+
+// Logs the path in the argument with this index, if the thread's paths are listed. It does not handle the syscall.
+void log_path(struct thread *t, const struct syscall *call, int index);

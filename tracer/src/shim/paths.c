@@ -88,7 +88,7 @@ bool shim_path_call(struct thread *t, struct syscall *call, int index) {
     char name[sizeof PROC] = "";
     const char *from = (const char *) call->args[index];
     bool is_in_proc = true;
-    if (shared->sealed.lists_used_files) return false;
+    log_path(t, call, index);
     for (size_t i = 0; i < sizeof name && is_in_proc; i++) {
         if (from && !copy_from_program(&name[i], from + i, 1)) return false;
         is_in_proc = name[i] == PROC[i];
@@ -109,14 +109,13 @@ static bool is_special_path(const char *name) {
     return needs;
 }
 
-bool shim_open(struct syscall *call, int index) {
+bool shim_open(struct thread *t, struct syscall *call, int index) {
     const char *from = (const char *) call->args[index];
     char name[MAX_PATH_LENGTH];
     struct stat found;
     size_t length = 0;
-    if (shared->traces_opens || shared->sealed.lists_used_files
-        || call->args[index + 1] & (O_ACCMODE | O_CREAT | O_TRUNC))
-        return false;
+    if (shared->traces_opens || call->args[index + 1] & (O_ACCMODE | O_CREAT | O_TRUNC)) return false;
+    log_path(t, call, index);
     do {
         if (length == sizeof name || !copy_from_program(&name[length], from + length, 1)) return false;
     } while (name[length++]);

@@ -483,6 +483,7 @@ static unsigned action_for(int number) {
     if (has_rule(rules, COUNT(rules), number) || is_volume_call(number) || is_timed_call(number)
         || ((is_disk_simulated() || is_watched_call(number)) && has_rule(disk_rules, COUNT(disk_rules), number))
         || (shared->sealed.is_enabled && has_rule(sealed_rules, COUNT(sealed_rules), number))
+        || (number == SYS_execve && has_list_of_used_files())
         || (shared->sealed.simulates_accounts && has_rule(account_rules, COUNT(account_rules), number)))
         return SECCOMP_RET_TRACE;
     // An errno of 0 makes the syscall succeed.
