@@ -55,7 +55,8 @@ final class ArchitectureIT {
             "process.load",
             "process.program",
             "process.TestThreads",
-            "process.cache.StartupCache",
+            "process.cache.{StartupCache,UsedFiles}",
+            "process.volume.GlomersFiles",
             "process.image.{Image,Images}",
             "process.tracer.{Handover,LinuxContainer,NamespaceSupport,NodeInputs,TracerFailure,TracerProgram}",
             // Describing a test.

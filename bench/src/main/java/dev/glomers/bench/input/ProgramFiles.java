@@ -58,12 +58,23 @@ record ProgramFiles(Launch.AsProcess process, TestPlan plan, List<String> roots)
 
     SortedMap<String, String> checksums() {
         SortedMap<String, String> checksums = new TreeMap<>();
-        BY_COMMAND.current().computeIfAbsent(base() + " " + roots, command -> find()).entrySet().stream()
+        files().entrySet().stream()
                 .filter(file -> !isDescription(file.getValue()))
                 .limit(MAX_FILES)
                 .forEach(file ->
                         checksumOf(file.getValue()).ifPresent(checksum -> checksums.put(file.getKey(), checksum)));
         return checksums;
+    }
+
+    /** All of these files, as they were found when this run first looked. */
+    List<Path> paths() {
+        return roots.isEmpty()
+                ? List.of()
+                : files().values().stream().filter(file -> !isDescription(file)).toList();
+    }
+
+    private Map<String, Path> files() {
+        return BY_COMMAND.current().computeIfAbsent(base() + " " + roots, command -> find());
     }
 
     /** The names of the files that have another content now, or are gone. */

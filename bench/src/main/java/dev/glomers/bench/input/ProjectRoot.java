@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * Finds the project around a saved test. Files in the project move together with the test, so the test names them by
  * relative paths. Other files, such as {@code /usr/bin/python3}, keep their absolute paths.
  */
-final class ProjectRoot {
+public final class ProjectRoot {
     private ProjectRoot() {}
 
     /**
@@ -21,7 +21,7 @@ final class ProjectRoot {
      *
      * @param directory an absolute path without symbolic links
      */
-    static List<Path> chainFrom(Path directory) {
+    public static List<Path> chainFrom(Path directory) {
         List<Path> chain = new ArrayList<>();
         for (Path each = directory; each != null && each.getNameCount() > 0; each = each.getParent()) {
             // A directory such as /app is a project if the user works in it, or keeps a repository there.
@@ -49,7 +49,7 @@ final class ProjectRoot {
     }
 
     /** Resolves the symbolic links in the part of a path that exists. */
-    static Path withoutLinks(Path path) {
+    public static Path withoutLinks(Path path) {
         try {
             return path.toRealPath();
         } catch (IOException e) {

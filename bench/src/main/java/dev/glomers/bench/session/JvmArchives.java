@@ -2,6 +2,7 @@ package dev.glomers.bench.session;
 
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.cache.CacheKey;
+import dev.glomers.bench.process.cache.EntryInputs;
 import dev.glomers.bench.process.cache.StartupCache;
 import dev.glomers.bench.process.cache.UsedFiles;
 import dev.glomers.bench.process.tracer.JvmStarts;
@@ -77,7 +78,7 @@ final class JvmArchives {
                         .use(
                                 key(),
                                 entry -> Files.readString(entry.resolve(MOUNTS)).equals(mounts)
-                                        && UsedFiles.areUnchanged(entry.resolve(INPUTS)),
+                                        && EntryInputs.areUnchanged(entry.resolve(INPUTS)),
                                 entry -> create(entry, mounts),
                                 entry -> linkArchives(entry, archives)));
     }
@@ -101,9 +102,8 @@ final class JvmArchives {
         }
         UsedFiles used = new UsedFiles();
         used.addFrom(list);
-        used.saveIn(list);
         Files.writeString(entry.resolve(MOUNTS), mounts);
-        return !used.haveChangedSince(start);
+        return EntryInputs.save(used, start.toInstant(), list);
     }
 
     /** A test has links of its own, so the cache may be emptied while it runs. Returns the target directory. */

@@ -117,6 +117,7 @@ public final class Session {
         this.workload = plan.workload().create(plan.forWorkload(new Seed(plan.seed()).fork("workload")));
         this.isolation = plan.hasServers() ? setup.isolation.ofServers() : setup.isolation;
         this.nodes = new NodeFactory(plan, loop, schedule, isolation.access());
+        setup.usedFiles.ifPresent(nodes::listUsedFilesIn);
         this.findings = new Findings(setup, schedule, workload, isolation, nodes, recorder, warnings, recentLogs);
     }
 

@@ -5,6 +5,7 @@ import dev.glomers.bench.scenario.DeliveryRecorder;
 import dev.glomers.bench.serial.UndisturbedRun;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.support.store.Store;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /** What the {@linkplain SessionObserver observers} need of one attempt at a test. By default, it runs as fast as it can. */
@@ -17,6 +18,7 @@ public final class SessionSetup {
     Optional<DeliveryRecorder> deliveries = Optional.empty();
     Optional<ControlCourse> control = Optional.empty();
     Optional<UndisturbedRun> undisturbed = Optional.empty();
+    Optional<Path> usedFiles = Optional.empty();
     boolean recordsSyscalls;
     boolean wantsAllWarnings;
     boolean warnsOfUnservedRequests = true;
@@ -46,6 +48,11 @@ public final class SessionSetup {
     public void keepFilesIn(Store directory, boolean withSyscalls) {
         store = Optional.of(directory);
         recordsSyscalls = withSyscalls;
+    }
+
+    /** Lets the traced nodes outside of images append the paths that they use to this file. */
+    public void listUsedFilesIn(Path list) {
+        usedFiles = Optional.of(list);
     }
 
     /** Runs on this event loop, which must be in virtual time, so that the observer can stop between tasks. */

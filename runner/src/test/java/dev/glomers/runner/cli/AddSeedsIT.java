@@ -188,11 +188,11 @@ final class AddSeedsIT {
 
         Printed otherModule = glomers("compare", "before", "after", "--add-seeds");
         assertEquals(2, otherModule.exitCode(), otherModule::toString);
-        assertTrue(otherModule.err().contains("other results with the same seed"), otherModule.err());
+        assertTrue(otherModule.err().contains("./delay.py has changed"), otherModule.err());
 
         Files.writeString(node, Files.readString(node) + "# edited\n");
         Printed otherFile = glomers("compare", "before", "after", "--add-seeds");
-        assertTrue(otherFile.err().contains("the node node.py has changed since"), otherFile.err());
+        assertTrue(otherFile.err().contains("./node.py has changed"), otherFile.err());
         assertEquals(before, Archive.read(before.directory()));
 
         run("edited", echo, "--node", node.toString());

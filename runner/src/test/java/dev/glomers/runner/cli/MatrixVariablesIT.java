@@ -2,6 +2,7 @@ package dev.glomers.runner.cli;
 
 import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.needs.Need;
@@ -11,12 +12,14 @@ import dev.glomers.runner.archive.RunTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code env.NAME} as an axis of a matrix. */
 final class MatrixVariablesIT {
@@ -57,16 +60,15 @@ final class MatrixVariablesIT {
     }
 
     @Test
-    void aNodeWhoseBuildIgnoresTheVariableIsBuiltOnceAndGetsEachValue() throws IOException {
+    void buildsThatLeaveEqualFilesShareThemAndTheNodeGetsEachValue() throws IOException {
         needs(Need.PYTHON);
         Files.writeString(folder.resolve("echo.py"), NODE);
-        String node =
-                "{command: [python3, echo.py], build: 'echo once >> builds', env: {BATCH_MS: 7, TOKEN: x7k2m9q4z}}";
+        String node = "{command: [python3, echo.py], build: 'echo same > made', env: {BATCH_MS: 7, TOKEN: x7k2m9q4z}}";
 
         glomers("run", experiment(node, "env.BATCH_MS"), "--engine=simulator");
 
         Path run = newestRun().directory();
-        assertEquals(List.of("once"), Files.readAllLines(folder.resolve("builds")));
+        assertFalse(Files.exists(folder.resolve(".glomers")), "the nodes run in no copy");
         assertEquals(List.of("10", "100"), RunTable.read(run).column("env.BATCH_MS"));
         for (String value : List.of("10", "100")) {
             Path test = Archive.cellFolder(run, "env.BATCH_MS=" + value);
@@ -75,6 +77,46 @@ final class MatrixVariablesIT {
             String record = Files.readString(test.resolve("cell.json"));
             assertTrue(record.contains("\"BATCH_MS=" + value + "\"") && !record.contains("x7k2m9q4z"), record);
         }
+    }
+
+    /** No command line and no build file names the variable. The node finds its value in a file that no command names. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void eachValueReachesTheBuild(boolean isOfCommandLine) throws Exception {
+        needs(Need.PYTHON);
+        Path project = Files.createDirectory(folder.resolve("project"));
+        Files.writeString(folder.resolve("outside.txt"), "outside");
+        Files.writeString(
+                project.resolve("compile.py"), "import os\nopen('made', 'w').write(os.environ.get('BATCH_MS', ''))\n");
+        String report = "print(open('made').read(), open('../outside.txt').read(), file=sys.stderr)";
+        Path node = Files.writeString(
+                project.resolve("echo.py"), "#!/usr/bin/env python3\n" + NODE.replaceFirst("print.*", report));
+        Files.setPosixFilePermissions(node, PosixFilePermissions.fromString("rwxr-xr-x"));
+        String file = experiment("{cwd: project, command: ./echo.py, build: python3 compile.py}", "env.BATCH_MS");
+        List<String> line = new ArrayList<>(List.of("run", file, "--results=../results"));
+        if (isOfCommandLine) {
+            line.addAll(List.of("--node=./echo.py", "--build=python3 compile.py"));
+        }
+
+        RunnerProcess.startIn(project, folder.resolve("screen.txt"), line.toArray(String[]::new))
+                .expect(0);
+
+        for (String value : List.of("10", "100")) {
+            Path test = Archive.cellFolder(newestRun().directory(), "env.BATCH_MS=" + value);
+            assertEquals(List.of(value + " outside"), Files.readAllLines(test.resolve("store/node-logs/n0.log")));
+        }
+    }
+
+    @Test
+    void aBuildThatWritesNothingForAnotherValueIsReported() throws IOException {
+        needs(Need.PYTHON);
+        Files.writeString(folder.resolve("source.py"), NODE);
+        String node =
+                "{command: [python3, echo.py], build: 'test -e echo.py || cp source.py echo.py', env: {TOKEN: x}}";
+
+        Printed printed = glomers("run", experiment(node, "env.BATCH_MS"));
+
+        assertTrue(printed.toString().contains("the build of node with env.BATCH_MS=100 has left"), printed::toString);
     }
 
     @ParameterizedTest

@@ -159,18 +159,18 @@ final class MergeCommandIT {
         run("harness", "--shard=2/2");
         edit("harness", "\"harness\" : \"bench ", "\"harness\" : \"bench of old ");
         run("jar", "--shard=2/2");
-        edit("jar", "\"jdk\" :", "\"other-jar-sha256\" : \"feed\",\n    \"jdk\" :");
+        edit("jar", "\"Glomers itself\" : \"#", "\"Glomers itself\" : \"#feed");
 
         assertRefused("seed: there 0, here 7", merge("shard-1", "seeded"));
         assertRefused("shards: there 2, here 3", merge("shard-1", "divided"));
         assertRefused("harness: there bench ", merge("shard-1", "harness"));
-        assertRefused("other-jar-sha256: there unknown, here feed", merge("shard-1", "jar"));
+        assertRefused("Glomers itself has changed", merge("shard-1", "jar"));
         Printed whole = merge("shard-1", "undivided");
         assertTrue(whole.err().contains("found a run that is not divided"), whole.err());
     }
 
     private void edit(String archive, String from, String to) throws IOException {
-        Path file = only(archive).resolve("run.json");
+        Path file = only(archive).resolve("identity.json");
         String text = Files.readString(file);
         assertTrue(text.contains(from), text);
         Files.writeString(file, text.replace(from, to));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.Identity;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunManifest.Resumption;
@@ -15,6 +16,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -189,15 +192,15 @@ final class ResumeOptionIT {
         run();
         Path first = newest();
         tear(first, "rate=2");
-        Path manifest = first.resolve("run.json");
-        String text = Files.readString(manifest);
-        String other = "\"provenance\" : {\n    \"other-jar-sha256\" : \"0123\",";
-        Files.writeString(manifest, text.replace("\"provenance\" : {", other));
+        Identity recorded = Identity.in(first).orElseThrow();
+        SortedMap<String, String> settings = new TreeMap<>(recorded.settings());
+        settings.put("Glomers itself", "0123");
+        Identity.ofSettings(settings).writeIn(first);
 
         Printed said = run("--resume=" + first);
 
         assertEquals(2, said.exitCode());
-        assertTrue(said.err().contains("other-jar-sha256: there 0123, here unknown"), said.err());
+        assertTrue(said.err().contains("Glomers itself: there 0123"), said.err());
     }
 
     @Test

@@ -64,6 +64,11 @@ public final class TestScreen implements TestProgress {
         return new TestScreen(workingDirectory, detail, out).run(request);
     }
 
+    /** See {@link TestRunner#listUsedFilesIn}. */
+    public void listUsedFilesIn(Path list) {
+        runner.listUsedFilesIn(list);
+    }
+
     /** Runs a test, and prints it. */
     public FinishedTest run(PreparedTest request) throws IOException, InterruptedException {
         return print(Regression.run(request, runner));

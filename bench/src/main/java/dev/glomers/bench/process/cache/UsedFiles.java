@@ -7,120 +7,127 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.util.ArrayList;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
+import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * The paths of this machine that programs outside of images have used. No description names all of a program's inputs, so
- * an entry of the cache lists them, and holds only while they are unchanged. tracer/SEALED.md describes the list.
+ * the tracer lists them, as tracer/SEALED.md describes.
  */
 public final class UsedFiles {
-    private static final char LISTED = 'l';
-    private static final char WRITTEN = 'w';
+    /** How a program has used a path. If it has done so in several ways, the last of these counts. */
+    public enum Use {
+        /** It was read, examined or executed, or it was missing. */
+        READ('r'),
+        LISTED('l'),
+        /** One process has listed the unchanged directory more than once. */
+        LISTED_AGAIN('L'),
+        WRITTEN('w');
+
+        private final char letter;
+
+        Use(char letter) {
+            this.letter = letter;
+        }
+    }
+
+    /** Python derives the files of this directory from others, and writes them whenever it can. */
+    public static final String DERIVED = "__pycache__";
+
     private static final String SEPARATOR = "\0";
 
-    /** Python derives these files from others, and writes them whenever it can. */
-    private static final String DERIVED = "__pycache__";
+    /** A node finds the host's temporary directories under other names. */
+    private static final Map<String, String> HOST_VIEWS =
+            new TreeMap<>(Map.of("/run/.host-tmp/", "/tmp/", "/run/.host-var-tmp/", "/var/tmp/"));
 
-    /** Each is a letter for the kind of use, and an absolute path. */
-    private final SortedSet<String> uses = new TreeSet<>();
+    /** The tracer has made the other files with these names. */
+    private static final String OF_TRACER = "/run/.";
+
+    private final SortedMap<Path, Use> uses = new TreeMap<>();
+    private boolean isComplete = true;
 
     /** Adds the list that tracers have written, if there is one. */
     public void addFrom(Path list) throws IOException {
-        if (Files.exists(list)) {
-            for (String use : new String(Files.readAllBytes(list), UTF_8).split(SEPARATOR, -1)) {
-                // A node finds the host's /tmp under another name, and has its own files in the other directories.
-                String onHost = use.replaceFirst("^(.)/run/[.]host-tmp/", "$1/tmp/")
-                        .replaceFirst("^(.)/run/[.]host-var-tmp/", "$1/var/tmp/");
-                if (!use.isEmpty()
-                        && !onHost.matches("(?s).(/proc|/sys|/dev|/run/glomers)(/.*)?")
-                        && !use.contains(DERIVED)) {
-                    uses.add(onHost);
-                }
+        addFrom(list, Optional::of);
+    }
+
+    /** @param onHost where this machine has a path that the programs have seen; empty if it does not belong in the list */
+    public void addFrom(Path list, Function<Path, Optional<Path>> onHost) throws IOException {
+        String text = Files.exists(list) ? new String(Files.readAllBytes(list), UTF_8) : "";
+        // All nodes of a test append nearly the same entries.
+        for (String entry : new LinkedHashSet<>(List.of(text.split(SEPARATOR, -1)))) {
+            if (entry.isEmpty() || entry.contains(DERIVED)) {
+                continue;
+            }
+            Optional<Use> use = Stream.of(Use.values())
+                    .filter(each -> each.letter == entry.charAt(0))
+                    .findFirst();
+            Optional<Path> path = pathOf(withHostName(entry.substring(1)));
+            if (use.isEmpty() || path.isEmpty()) {
+                noteGap();
+            } else if (!path.get().toString().startsWith(OF_TRACER)) {
+                onHost.apply(path.get()).ifPresent(file -> add(file, use.get()));
             }
         }
     }
 
-    /** Whether the content of a file that a program has read may be newer than what it has seen. */
-    public boolean haveChangedSince(FileTime start) {
-        return inputs().flatMap(use -> pathOf(use).stream()).anyMatch(path -> {
-            try {
-                return Files.isRegularFile(path)
-                        && ((FileTime) Files.getAttribute(path, "unix:ctime")).compareTo(start) >= 0;
-            } catch (IOException e) {
-                return true;
-            }
-        });
-    }
-
-    private Stream<String> inputs() {
-        return uses.stream().filter(use -> use.charAt(0) != WRITTEN && !uses.contains(WRITTEN + use.substring(1)));
-    }
-
-    /** Writes the paths, each followed by its present state. */
-    public void saveIn(Path file) throws IOException {
-        List<String> fields = new ArrayList<>();
-        inputs().forEach(use -> fields.addAll(List.of(use, stateOf(use))));
-        Files.write(file, String.join(SEPARATOR, fields).getBytes(UTF_8));
-    }
-
-    /** Whether all paths in a file of {@link #saveIn} are as they were. */
-    public static boolean areUnchanged(Path file) throws IOException {
-        String[] fields = new String(Files.readAllBytes(file), UTF_8).split(SEPARATOR, -1);
-        for (int i = 0; i + 1 < fields.length; i += 2) {
-            if (fields[i].isEmpty() || !stateOf(fields[i]).equals(fields[i + 1])) {
-                return false;
+    private static String withHostName(String path) {
+        for (Map.Entry<String, String> view : HOST_VIEWS.entrySet()) {
+            if (path.startsWith(view.getKey())) {
+                return view.getValue() + path.substring(view.getKey().length());
             }
         }
-        return true;
+        return path;
     }
 
-    private static Optional<Path> pathOf(String use) {
+    public void add(Path path, Use use) {
+        // A node has its own temporary directories.
+        boolean isOwn = path.toString().matches("(/var)?/(tmp|run)");
+        uses.merge(path, isOwn ? Use.READ : use, BinaryOperator.maxBy(Comparator.naturalOrder()));
+    }
+
+    /** Records that programs have used files which nobody has listed. */
+    public void noteGap() {
+        isComplete = false;
+    }
+
+    public boolean isComplete() {
+        return isComplete;
+    }
+
+    /** The paths are absolute, and may have {@code ..} behind a link. */
+    public SortedMap<Path, Use> all() {
+        return Collections.unmodifiableSortedMap(uses);
+    }
+
+    /** Empty for a name that Java has decoded wrongly, or cannot express. */
+    private static Optional<Path> pathOf(String name) {
         try {
-            return Optional.of(Path.of(use.substring(1)));
+            return name.startsWith("/") && name.indexOf('\uFFFD') < 0 ? Optional.of(Path.of(name)) : Optional.empty();
         } catch (InvalidPathException e) {
             return Optional.empty();
         }
     }
 
-    /** The entries of a directory count only if a program has listed it. */
-    private static String stateOf(String use) {
-        Optional<Path> path = pathOf(use);
-        if (path.isEmpty()) {
-            return "";
-        }
+    /** Whether the content of a file may be newer than what a program has seen that began at this time. */
+    public static boolean hasChangedSince(Path path, Instant start) {
         try {
-            String link = Files.isSymbolicLink(path.get()) ? Files.readSymbolicLink(path.get()) + " -> " : "";
-            if (use.endsWith(".class") && Files.isRegularFile(path.get())) {
-                // A build writes these files again even if nothing has changed, and no JVM looks at their times.
-                return link + CacheKey.ofContent(path.get());
-            }
-            if (!Files.isDirectory(path.get())) {
-                Map<String, Object> status = Files.exists(path.get())
-                        ? Files.readAttributes(path.get(), "unix:mode,size,lastModifiedTime,ctime,ino")
-                        : Map.of();
-                return link + new TreeMap<>(status);
-            }
-            // A node has its own temporary directories.
-            boolean isListed = use.charAt(0) == LISTED && !use.matches(".(/var)?/(tmp|run)/?");
-            return link + path.get().toRealPath() + (isListed ? namesIn(path.get()) : "");
+            return Files.isRegularFile(path)
+                    && !((FileTime) Files.getAttribute(path, "unix:ctime"))
+                            .toInstant()
+                            .isBefore(start);
         } catch (IOException e) {
-            return "unreadable";
-        }
-    }
-
-    private static List<String> namesIn(Path directory) throws IOException {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.map(file -> String.valueOf(file.getFileName()))
-                    .filter(name -> !name.equals(DERIVED))
-                    .sorted()
-                    .toList();
+            return true;
         }
     }
 }

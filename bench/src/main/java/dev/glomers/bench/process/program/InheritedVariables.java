@@ -76,6 +76,11 @@ public final class InheritedVariables {
         return patternOf(environment.getOrDefault(LIST, "")).matcher(name).matches();
     }
 
+    /** Whether a variable only says who has logged in, and where. */
+    public static boolean isOfSession(String name) {
+        return OF_SESSION.matcher(name).matches() || name.equals("HOME");
+    }
+
     /** Masks the values of these variables in the output of nodes from now on, unless they describe the user's session. */
     static void mask(Map<String, String> inherited) {
         Secrets.add(inherited.entrySet().stream()

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -64,6 +65,24 @@ public record NodeVariables(
     /** Directly before the name of a variable, two dollar signs stand for one. */
     private static boolean isEscaped(Matcher variable) {
         return variable.group("dollars").length() % 2 == 0;
+    }
+
+    /** The first variable in a text that {@link #fill} would replace. */
+    public static Optional<String> firstIn(String text) {
+        Matcher variable = VARIABLE.matcher(text);
+        while (variable.find()) {
+            if (!isEscaped(variable)) {
+                return Optional.of(variable.group());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** What {@link #fill} makes of a text without variables. */
+    public static String unescaped(String text) {
+        return VARIABLE.matcher(text)
+                .replaceAll(variable -> Matcher.quoteReplacement(
+                        variable.group().substring(variable.group(1).length() / 2)));
     }
 
     /** Returns the text that {@link #fill} turns into this one. */

@@ -88,7 +88,7 @@ public final class ProgramSources {
     }
 
     /** A directory such as /tmp has the files of all programs. A command names it for a socket, and not for its code. */
-    private static boolean isShared(Path directory) {
+    public static boolean isShared(Path directory) {
         try {
             return Files.getAttribute(directory, "unix:mode") instanceof Integer mode && (mode & STICKY_BIT) != 0;
         } catch (IOException | UnsupportedOperationException e) {

@@ -38,9 +38,9 @@ final class RunInMemory implements SessionObserver {
     }
 
     /** Returns empty if the test cannot run. A run with a store then reports the error. */
-    Optional<TestResult> run() {
+    Optional<TestResult> run(SessionObserver further) {
         try {
-            return Optional.of(Session.run(request.plan(), request.scenario(), this, observer));
+            return Optional.of(Session.run(request.plan(), request.scenario(), this, observer, further));
         } catch (ScenarioException | UncheckedIOException | OutOfMemoryError e) {
             return Optional.empty();
         } finally {

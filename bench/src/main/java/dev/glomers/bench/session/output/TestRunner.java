@@ -7,6 +7,7 @@ import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.scenario.ScenarioException;
 import dev.glomers.bench.session.Session;
 import dev.glomers.bench.session.SessionObserver;
+import dev.glomers.bench.session.SessionSetup;
 import dev.glomers.bench.session.divergence.ReplayComparison;
 import dev.glomers.bench.support.store.Store;
 import java.io.IOException;
@@ -34,6 +35,7 @@ public final class TestRunner {
     private final Path workingDirectory;
     private final StoreDetail detail;
     private final TestProgress progress;
+    private SessionObserver ofAllRuns = new SessionObserver() {};
     private volatile @Nullable StoreWriter latest;
     private volatile @Nullable RunInMemory inMemory;
 
@@ -42,6 +44,16 @@ public final class TestRunner {
         this.workingDirectory = workingDirectory;
         this.detail = detail;
         this.progress = progress;
+    }
+
+    /** Applies {@link SessionSetup#listUsedFilesIn} to all further runs. */
+    public void listUsedFilesIn(Path list) {
+        ofAllRuns = new SessionObserver() {
+            @Override
+            public void prepare(SessionSetup setup) {
+                setup.listUsedFilesIn(list);
+            }
+        };
     }
 
     /**
@@ -74,7 +86,7 @@ public final class TestRunner {
         }
         RunInMemory run = new RunInMemory(planned, mustWindDown, observer);
         inMemory = run;
-        Optional<TestResult> first = planned.plan().clock() == Clock.VIRTUAL ? run.run() : Optional.empty();
+        Optional<TestResult> first = planned.plan().clock() == Clock.VIRTUAL ? run.run(ofAllRuns) : Optional.empty();
         PreparedTest request = run.asRun();
         if (first.filter(hasPassed).isPresent()) {
             progress.operationsCompleted(first.get().coverage());
@@ -97,7 +109,7 @@ public final class TestRunner {
                 new StoreWriter(request, workingDirectory, STORE_TIME.format(Instant.now()), stored, shown);
         latest = writer;
         SessionObserver[] observers =
-                Stream.concat(Stream.of(writer), Stream.of(others)).toArray(SessionObserver[]::new);
+                Stream.concat(Stream.of(writer, ofAllRuns), Stream.of(others)).toArray(SessionObserver[]::new);
         try (writer) {
             return writer.finish(Session.run(request.plan(), request.scenario(), observers));
         } catch (UncheckedIOException e) {

@@ -105,6 +105,11 @@ final class ArchiveJson {
         AtomicFile.write(file, MAPPER.writeValueAsString(withSchema(content)) + "\n");
     }
 
+    /** For a record that has only digests of the user's values, and that is compared with others text by text. */
+    static void writeUnmasked(Path file, Record content) {
+        AtomicFile.write(file, WRITER.writeValueAsString(tree(content).put("schema", SCHEMA)) + "\n");
+    }
+
     /** A line of a file that has a record on each. */
     static String line(Record content) {
         return MAPPER.writeValueAsString(content) + "\n";

@@ -80,9 +80,9 @@ public record HuntManifest(
         return copy(this, set(HuntManifest::scope).to(newScope));
     }
 
-    /** Differences that prevent this hunt from being resumed as another one. */
+    /** What keeps this hunt from being resumed as another one, besides the differences of {@link RunIdentity}. */
     public List<String> differences(HuntManifest here) {
-        List<String> differences = run.differencesWithPlan(here.run);
+        List<String> differences = new ArrayList<>();
         RunManifest.compare("the hunt's method (--hunt)", method, here.method, differences);
         RunManifest.compare("the clock of --budget", budgetClock(), here.budgetClock(), differences);
         RunManifest.compare(

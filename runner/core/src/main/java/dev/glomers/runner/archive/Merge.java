@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -48,6 +49,10 @@ public record Merge(List<Divided> shards, List<String> passedOver, List<String> 
             return new Divided(run.directory(), run.manifest(), shard, null, owed == 0 ? "" : lack, cells);
         }
 
+        private Identity identity() {
+            return RunIdentity.of(directory, run);
+        }
+
         private List<String> labels() {
             return IntStream.rangeClosed(1, shard.count())
                     .mapToObj(index -> index + "/" + shard.count())
@@ -78,20 +83,23 @@ public record Merge(List<Divided> shards, List<String> passedOver, List<String> 
                 .thenComparing(one -> one.run().start())
                 .thenComparing(Divided::directory));
         for (Divided other : all) {
-            List<String> differences = differences(all.get(0), other);
-            if (!differences.isEmpty()) {
-                String found = "%s: found a shard of another %s than in %s; they differ in\n    "
-                        .formatted(other.directory(), kind, all.get(0).directory());
-                problems.add(found
-                        + String.join("\n    ", differences)
-                        + "\n    expected shards of one %s: leave this one out".formatted(kind));
-            }
+            refusal(all.get(0), other, differences(all.get(0), other), kind).ifPresent(problems::add);
         }
         return problems.isEmpty() ? chosen(all, kind) : new Merge(all, List.of(), problems);
     }
 
+    private static Optional<String> refusal(Divided first, Divided other, List<String> differences, String kind) {
+        if (differences.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("%s: found a shard of another %s than in %s; they differ in\n    "
+                        .formatted(other.directory(), kind, first.directory())
+                + Identity.lines(differences)
+                + "\n    expected shards of one %s: leave this one out".formatted(kind));
+    }
+
     private static List<String> differences(Divided first, Divided other) {
-        List<String> differences = first.run().differences(other.run());
+        List<String> differences = first.identity().differences(other.identity());
         Shard there = first.shard();
         Shard here = other.shard();
         if (there.count() != here.count()) {
@@ -133,6 +141,11 @@ public record Merge(List<Divided> shards, List<String> passedOver, List<String> 
                         : one.lack() + ": run it again with --resume";
                 problems.add("%s: found shard %s %s".formatted(one.directory(), shard, problem));
             }
+        }
+        ShardInputs inputs = new ShardInputs();
+        for (Divided shard : shards) {
+            refusal(shards.get(0), shard, inputs.add(shard.directory(), shard.run()), kind)
+                    .ifPresent(problems::add);
         }
         if (problems.isEmpty() && !shards.isEmpty()) {
             problems.addAll(gaps(shards, kind));
@@ -187,6 +200,7 @@ public record Merge(List<Divided> shards, List<String> passedOver, List<String> 
         }
         shards.forEach(shard -> PackedCells.checkUnpacked(shard.directory()));
         RunWriter writer = archive.startRun(manifest);
+        Identity.in(shards.get(0).directory()).ifPresent(whole -> whole.writeIn(writer.directory()));
         Instant end = manifest.start();
         for (Divided shard : shards) {
             Run part = Archive.read(shard.directory());

@@ -17,7 +17,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -172,37 +171,6 @@ public record RunManifest(
         SortedMap<String, String> all = new TreeMap<>(provenance);
         all.putAll(facts);
         return copy(this, set(RunManifest::provenance).to(all));
-    }
-
-    /** What keeps cells of two runs out of one table: {@code engine: there embedded, here docker}. */
-    public List<String> differences(RunManifest here) {
-        List<String> differences = new ArrayList<>();
-        compare("experiment", experiment, here.experiment, differences);
-        if (!source.equals(here.source)) {
-            differences.add("the experiment's text");
-        }
-        compare("engine", engine, here.engine, differences);
-        compare("harness", harness, here.harness, differences);
-        compare("seed", seed, here.seed, differences);
-        SortedSet<String> facts = new TreeSet<>(provenance.keySet());
-        facts.addAll(here.provenance.keySet());
-        facts.removeIf(
-                fact -> !fact.endsWith("-sha256") && !fact.equals("image-digest") && !fact.equals(PlayedFaults.FACT));
-        for (String fact : facts) {
-            String ofOther = here.provenance.getOrDefault(fact, "unknown");
-            compare(fact, provenance.getOrDefault(fact, "unknown"), ofOther, differences);
-        }
-        return differences;
-    }
-
-    /** Also compares the planned cells, for a run that is resumed. */
-    public List<String> differencesWithPlan(RunManifest here) {
-        List<String> differences = differences(here);
-        if (!plan.equals(here.plan)) {
-            String others = plan.size() == here.plan.size() ? " others" : "";
-            differences.add("tests: there %s, here %s%s".formatted(plan.size(), here.plan.size(), others));
-        }
-        return differences;
     }
 
     static void compare(String what, Object there, Object here, List<String> differences) {

@@ -58,7 +58,7 @@ public final class RunWriter {
             // writing.
             CellDirectory.list(directory, ".{run.json,cells.csv}.*.tmp").forEach(Removal::remove);
             writer.rows.replaceAll((id, row) -> {
-                Optional<CellRecord> complete = writer.completeCell(id);
+                Optional<CellRecord> complete = completeCell(directory, id);
                 if (complete.isEmpty()) {
                     writer.discardCell(id);
                 }
@@ -74,8 +74,11 @@ public final class RunWriter {
         return table.header() + String.join("", rows.values());
     }
 
-    /** Empty if the cell never ran, its engine failed, it was interrupted, or some of its files are missing. */
-    private Optional<CellRecord> completeCell(String id) {
+    /**
+     * The record of a cell that a resumed run keeps. Empty if the cell never ran, its engine failed, it was interrupted, or
+     * some of its files are missing.
+     */
+    public static Optional<CellRecord> completeCell(Path directory, String id) {
         Path folder = Archive.cellFolder(directory, id);
         if (Files.exists(folder.resolve(Archive.WORK), LinkOption.NOFOLLOW_LINKS)) {
             return Optional.empty();
@@ -83,6 +86,7 @@ public final class RunWriter {
         return IfReadable.get(() -> Archive.readCell(folder.resolve(Archive.CELL)))
                 .filter(cell -> !Archive.mustRunAgain(cell) && cell.id().equals(id))
                 .filter(cell -> Archive.detail(directory, id).isPresent())
+                .filter(cell -> Identity.in(folder).isPresent() || Files.notExists(directory.resolve(Identity.FILE)))
                 .filter(cell -> !cell.status().isVerdict()
                         || folder.resolve("results.edn").toFile().length() > 0);
     }

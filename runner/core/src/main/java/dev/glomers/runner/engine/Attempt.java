@@ -3,6 +3,7 @@ package dev.glomers.runner.engine;
 import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 
+import dev.glomers.bench.process.cache.UsedFiles;
 import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.session.SessionObserver;
 import dev.glomers.bench.session.output.TestStatus;
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
  * @param search present if only a test that fails has to leave a store
  * @param isReplay whether the store is only compared with that of an earlier run, so that it needs no pictures
  * @param recordsSyscalls whether the store gets records of the nodes' syscalls, if the engine can record them
+ * @param used gets the files that the nodes use, as far as the engine sees them. Empty if nobody needs them
  * @param onStatus is told about once a second how far the test has come, if the engine knows that
  */
 public record Attempt(
@@ -40,6 +42,7 @@ public record Attempt(
         Optional<Search> search,
         boolean isReplay,
         boolean recordsSyscalls,
+        Optional<UsedFiles> used,
         Consumer<TestStatus> onStatus) {
     /**
      * What a search for failures decides about the first run of a test, which leaves no store.
@@ -52,7 +55,18 @@ public record Attempt(
 
     /** A first run that records no syscalls, and whose progress nobody watches. */
     public Attempt(String label, String runId, Path directory, Path console, Duration limit, Runnable ended) {
-        this(label, runId, directory, console, limit, ended, Optional.empty(), false, false, status -> {});
+        this(
+                label,
+                runId,
+                directory,
+                console,
+                limit,
+                ended,
+                Optional.empty(),
+                false,
+                false,
+                Optional.empty(),
+                status -> {});
     }
 
     /**
@@ -77,6 +91,10 @@ public record Attempt(
 
     public Attempt withSyscallRecords(boolean records) {
         return copy(this, set(Attempt::recordsSyscalls).to(records));
+    }
+
+    public Attempt addingUsedFilesTo(UsedFiles files) {
+        return copy(this, set(Attempt::used).to(Optional.of(files)));
     }
 
     public Attempt withStatusListener(Consumer<TestStatus> listener) {

@@ -11,6 +11,7 @@ import com.github.dockerjava.api.model.Ulimit;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.jepsen.TracerReport;
 import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.process.cache.UsedFiles;
 import dev.glomers.bench.process.load.LoadMonitor;
 import dev.glomers.bench.process.os.DryRun;
 import dev.glomers.bench.support.store.WarningsFile;
@@ -67,6 +68,7 @@ public final class DockerEngine implements Engine {
     private final Optional<NodeJarImage> withNodeJar;
     private final ContainerCpu cpu = new ContainerCpu();
     private @Nullable GlomersImage imageOfTests;
+    private boolean canListFiles;
 
     /**
      * Also removes containers that killed runs left behind.
@@ -164,8 +166,13 @@ public final class DockerEngine implements Engine {
 
     /** Why {@code virtual-time}, with this path in the image, can't trace programs; empty if it can. Takes a second. */
     public Optional<String> tracerProblem(String tracer) {
-        Optional<CommandContainer.Ended> ended =
-                CommandContainer.run(image, List.of(tracer, Tracer.DESCHEDULES, "true"), host());
+        Optional<CommandContainer.Ended> ended = CommandContainer.run(
+                image, List.of(tracer, Tracer.DESCHEDULES, Tracer.LISTS_PROGRAM, "/bin/sh", "true"), host());
+        canListFiles =
+                ended.filter(it -> it.exitCode() != Tracer.EXIT_BAD_USAGE).isPresent();
+        if (ended.isPresent() && !canListFiles) {
+            ended = CommandContainer.run(image, List.of(tracer, Tracer.DESCHEDULES, "true"), host());
+        }
         if (ended.isEmpty()) {
             return Optional.of("the image has no tracer; build it again with glomers image build");
         }
@@ -205,13 +212,18 @@ public final class DockerEngine implements Engine {
     }
 
     @Override
+    public boolean passesVariables() {
+        return false;
+    }
+
+    @Override
     public LoadMonitor.Helpers helpers() {
         return cpu;
     }
 
     @Override
     public Optional<Path> mountedDirectory(TestPlan plan) {
-        return MaelstromCommand.nodeDirectory(plan);
+        return ContainerLaunch.nodeDirectory(plan);
     }
 
     @Override
@@ -227,15 +239,30 @@ public final class DockerEngine implements Engine {
     @Override
     public HarnessOutcome run(PreparedTest test, Attempt attempt) throws InterruptedException {
         Optional<String> tooNew =
-                MaelstromCommand.javaRelease(test.plan()).flatMap(release -> contents.refusal(release, imageName));
+                ContainerLaunch.javaRelease(test.plan()).flatMap(release -> contents.refusal(release, imageName));
         if (tooNew.isPresent()) {
             return new HarnessOutcome.Failed(tooNew.get());
         }
+        Optional<UsedFiles> used = attempt.used()
+                .filter(files -> isTraced() && canListFiles && test.plan().hasProcesses());
+        HarnessOutcome outcome = run(test, attempt, used.isPresent() ? Tracer.listingOptions(argv(test)) : List.of());
+        Optional<NodeMounts> mounts = ContainerLaunch.mounts(test.plan());
+        // The digest of the image stands for all other files.
+        used.ifPresent(files -> Tracer.collect(
+                attempt.directory().resolve(Tracer.USED_FILES),
+                files,
+                path -> mounts.flatMap(all -> all.onHost(path))));
+        return outcome;
+    }
+
+    private HarnessOutcome run(PreparedTest test, Attempt attempt, List<String> tracerOptions)
+            throws InterruptedException {
         return maelstrom.run(test.plan().seed(), (tracer, freeCore) -> {
-            String script = "mkdir -p \"$0\" && cd \"$0\" && exec \"$@\" >" + CONSOLE + " 2>&1";
+            String script = "mkdir -p \"$0/store\" && cd \"$0\" && exec \"$@\" >" + CONSOLE + " 2>&1";
             // shell: runs a fixed script; the command stays a list of arguments
             List<String> harness = new ArrayList<>(List.of("/bin/sh", "-c", script, directory()));
             harness.addAll(tracer);
+            harness.addAll(tracerOptions);
             harness.addAll(isTraced() ? ImageConditions.command() : List.of(ImagePaths.MAELSTROM));
             // Copying the store and removing the container mostly wait for the daemon and its disk.
             Attempt freeing = attempt.whenEnded(() -> {
@@ -284,7 +311,7 @@ public final class DockerEngine implements Engine {
 
     private CommandContainer container(PreparedTest test, Attempt attempt, List<String> harness) {
         HostConfig host = host();
-        MaelstromCommand.mounts(test.plan()).ifPresent(mounts -> mount(mounts, host));
+        ContainerLaunch.mounts(test.plan()).ifPresent(mounts -> mount(mounts, host));
         CommandContainer container = new CommandContainer(imageOfTests(), harness, host)
                 .withCommand(argv(test).toArray(String[]::new))
                 .withLabel(RUN_LABEL, attempt.runId())

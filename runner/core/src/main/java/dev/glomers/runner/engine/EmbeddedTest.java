@@ -4,6 +4,7 @@ import dev.glomers.bench.cli.screen.Abort;
 import dev.glomers.bench.cli.screen.ConsoleOutput;
 import dev.glomers.bench.cli.screen.TestScreen;
 import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.process.TestThreads;
 import dev.glomers.bench.process.tracer.TracerFailure;
 import dev.glomers.bench.result.TestResult;
@@ -42,6 +43,22 @@ final class EmbeddedTest {
     }
 
     HarnessOutcome run() throws InterruptedException {
+        HarnessOutcome outcome = runWithinLimit();
+        attempt.used().ifPresent(files -> {
+            Tracer.collect(usedFilesList(), files, Optional::of);
+            // The test may have left virtual time after a first attempt.
+            if (outcome.plan().filter(plan -> plan.clock() == Clock.REAL).isPresent()) {
+                files.noteGap();
+            }
+        });
+        return outcome;
+    }
+
+    private Path usedFilesList() {
+        return attempt.directory().toAbsolutePath().resolve("used-files");
+    }
+
+    private HarnessOutcome runWithinLimit() throws InterruptedException {
         FutureTask<HarnessOutcome> test = new FutureTask<>(this::runOnThisThread);
         Thread thread = new Thread(test, "bench " + attempt.label());
         thread.setDaemon(true);
@@ -70,7 +87,6 @@ final class EmbeddedTest {
 
     /** Waits until the test has ended or its time is up, and meanwhile reports how far it has come. */
     private void await(Thread thread) throws InterruptedException {
-
         while (thread.isAlive() && System.nanoTime() - endNanos < 0) {
             TimeUnit.NANOSECONDS.timedJoin(thread, Math.min(BETWEEN_REPORTS.toNanos(), endNanos - System.nanoTime()));
             if (thread.isAlive()) {
@@ -94,6 +110,7 @@ final class EmbeddedTest {
     private HarnessOutcome runOn(ConsoleOutput out) throws IOException, InterruptedException {
         Path directory = attempt.directory().toAbsolutePath();
         TestScreen own = new TestScreen(directory, detail, out);
+        attempt.used().ifPresent(files -> own.listUsedFilesIn(usedFilesList()));
         screen = own;
         try {
             PreparedTest test = attempt.recordsSyscalls() ? planned.get().withSyscallRecords() : planned.get();

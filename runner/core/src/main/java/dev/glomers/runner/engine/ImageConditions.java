@@ -33,6 +33,11 @@ final class ImageConditions {
         return Path.of(ImagePaths.WORK, String.format(Locale.ROOT, "%03d", number));
     }
 
+    /** Whether a path is in the {@link #directory} of a test. */
+    static boolean isOfTest(Path path) {
+        return path.toString().matches(ImagePaths.WORK + "/\\d{3}(/.*)?");
+    }
+
     /** The variables to add to those of the image. */
     static SortedMap<String, String> variables(Maelstrom maelstrom, PreparedTest test, Path directory) {
         SortedMap<String, String> variables = new TreeMap<>();

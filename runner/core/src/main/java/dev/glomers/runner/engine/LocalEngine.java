@@ -3,6 +3,7 @@ package dev.glomers.runner.engine;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.jepsen.TracerReport;
 import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.process.cache.UsedFiles;
 import dev.glomers.bench.process.os.OrphanedProcesses;
 import dev.glomers.bench.process.os.ProcessFamily;
 import dev.glomers.bench.process.program.TerminalVariables;
@@ -122,13 +123,13 @@ public final class LocalEngine implements Engine {
      */
     @Override
     public Optional<Path> mountedDirectory(TestPlan plan) {
-        Optional<Path> directory = MaelstromCommand.nodeDirectory(plan);
+        Optional<Path> directory = ContainerLaunch.nodeDirectory(plan);
         if (!isInImage() || directory.isEmpty()) {
             return Optional.empty();
         }
         try {
             // Of some directories, such as /tmp, only the node's file is mounted at its own path.
-            Path own = MaelstromCommand.ownPath(plan);
+            Path own = ContainerLaunch.ownPath(plan);
             boolean isMounted = Files.isSameFile(
                     own, ImagePaths.USER_NODE.resolve(directory.get().relativize(own)));
             return isMounted ? directory : Optional.empty();
@@ -145,8 +146,31 @@ public final class LocalEngine implements Engine {
 
     @Override
     public HarnessOutcome run(PreparedTest test, Attempt attempt) throws InterruptedException {
-        return maelstrom.run(test.plan().seed(), (tracer, freeCore) -> {
+        HarnessOutcome outcome = runHarness(test, attempt);
+        attempt.used().ifPresent(files -> collectUsedFiles(test.plan(), attempt, files));
+        return outcome;
+    }
+
+    private void collectUsedFiles(TestPlan plan, Attempt attempt, UsedFiles files) {
+        Optional<NodeMounts> mounts = mountedDirectory(plan).flatMap(directory -> ContainerLaunch.mounts(plan));
+        Tracer.collect(
+                attempt.directory().resolve(Tracer.USED_FILES),
+                files,
+                path -> mounts.flatMap(all -> all.onHost(path))
+                        .or(() -> Optional.of(path).filter(any -> !isInImage() || !ImageConditions.isOfTest(path))));
+        if (!isTraced() && plan.hasProcesses()) {
+            files.noteGap();
+        }
+        files.add(jar.orElse(executable).toAbsolutePath(), UsedFiles.Use.READ);
+    }
+
+    private HarnessOutcome runHarness(PreparedTest test, Attempt attempt) throws InterruptedException {
+        return maelstrom.run(test.plan().seed(), (usual, freeCore) -> {
             try {
+                List<String> tracer = new ArrayList<>(usual);
+                if (isTraced() && attempt.used().isPresent() && test.plan().hasProcesses()) {
+                    tracer.addAll(Tracer.listingOptions(argv(test)));
+                }
                 int exitCode =
                         isTraced() && isInImage() ? runInImage(test, attempt, tracer) : run(test, attempt, tracer);
                 return outcome(exitCode, attempt);
@@ -204,7 +228,10 @@ public final class LocalEngine implements Engine {
         }
     }
 
-    private ProcessBuilder process(Attempt attempt, Path directory) {
+    private ProcessBuilder process(Attempt attempt, Path directory) throws IOException {
+        if (isTraced()) {
+            Files.createDirectories(directory.resolve(Tracer.USED_FILES).resolveSibling(""));
+        }
         ProcessBuilder process = new ProcessBuilder()
                 .directory(directory.toFile())
                 .redirectErrorStream(true)

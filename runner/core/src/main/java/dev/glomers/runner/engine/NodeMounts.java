@@ -29,6 +29,19 @@ record NodeMounts(Path root, List<Path> sources) {
                 .map(root -> new NodeMounts(root, sources));
     }
 
+    /** Whether the container has this path of this machine. */
+    boolean has(Path path) {
+        return sources.stream().anyMatch(path::startsWith);
+    }
+
+    /** Where this machine has a path of the container. Empty if it belongs to the image. */
+    Optional<Path> onHost(Path path) {
+        return Optional.of(path.normalize())
+                .filter(seen -> seen.startsWith(ImagePaths.USER_NODE))
+                .map(seen -> root.resolve(ImagePaths.USER_NODE.relativize(seen)))
+                .filter(this::has);
+    }
+
     /** Where the container sees a path of this machine. */
     Path inContainer(Path path) {
         return path.startsWith(root) ? ImagePaths.USER_NODE.resolve(root.relativize(path)) : path;

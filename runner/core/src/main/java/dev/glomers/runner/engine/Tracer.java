@@ -1,10 +1,16 @@
 package dev.glomers.runner.engine;
 
 import dev.glomers.bench.jepsen.TracerReport;
+import dev.glomers.bench.process.cache.UsedFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -18,6 +24,12 @@ public final class Tracer {
     /** The tracer exits with this code if it does not know an option. */
     static final int EXIT_BAD_USAGE = 2;
 
+    /** With this option, the tracer lists only the files of a harness's nodes. Images up to 1.7 lack it. */
+    static final String LISTS_PROGRAM = "-K";
+
+    /** Where it lists them, below the directory of the test. The caller has to create {@code store}. */
+    static final String USED_FILES = "store/used-files";
+
     private final String program;
     private final BlockingQueue<Integer> freeCores;
 
@@ -26,6 +38,21 @@ public final class Tracer {
         this.program = program;
         this.freeCores = new ArrayBlockingQueue<>(
                 cores, false, IntStream.range(0, cores).boxed().toList());
+    }
+
+    /** The further options with which the tracer lists the files of the nodes of a harness that has these arguments. */
+    static List<String> listingOptions(List<String> argv) {
+        return List.of("-L", USED_FILES, LISTS_PROGRAM, argv.get(argv.indexOf("--bin") + 1));
+    }
+
+    /** Moves the entries of a tracer's list into {@code files}. See {@link UsedFiles#addFrom(Path, Function)}. */
+    static void collect(Path list, UsedFiles files, Function<Path, Optional<Path>> onHost) {
+        try {
+            files.addFrom(list, onHost);
+            Files.deleteIfExists(list);
+        } catch (IOException e) {
+            files.noteGap();
+        }
     }
 
     interface Test {

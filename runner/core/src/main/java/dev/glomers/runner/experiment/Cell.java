@@ -11,6 +11,7 @@ import dev.glomers.bench.plan.Origin;
 import dev.glomers.bench.plan.ServiceSettings;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.support.WorkingDirectory;
 import dev.glomers.bench.support.yaml.Location;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.DirectoryName;
@@ -86,22 +87,37 @@ public record Cell(
         options.forEach((label, value) -> TestOption.of(label).ifPresent(option -> values.put(option, value)));
         TestDraft draft = new TestDraft()
                 .workload(workload)
-                .node(nodeWithVariables().choice())
+                .node(resolvedNode().choice())
                 .arguments(node.arguments())
                 .values(values)
                 .seed(testSeed);
-        Path here = Path.of("").toAbsolutePath();
+        Path here = WorkingDirectory.get();
         String scenario = options.get(CaseScenario.KEY);
         PreparedTest test = scenario == null ? draft.describe(here) : SavedTests.read(Path.of(scenario), here, draft);
         return test.withPlan(
                 test.plan().toBuilder().origin(Optional.of(origin(test.plan()))).build());
     }
 
-    /** The build has only those variables of the matrix that it reads, so all are added for the test. */
-    private NodeSpec nodeWithVariables() {
+    /** The node with the variables of the matrix. Its build, its probes and its test all start from this. */
+    public NodeSpec resolvedNode() {
+        return Tunable.set(node, variables());
+    }
+
+    /** The directory, the variables and the build of the {@link #resolvedNode}, if it has any of them. */
+    public Optional<NodeSetup> setup() {
+        return resolvedNode() instanceof NodeSpec.Command command ? command.workplace() : Optional.empty();
+    }
+
+    /** The parameters {@code env.NAME}. */
+    public SortedMap<String, String> variables() {
         SortedMap<String, String> variables = new TreeMap<>(parameters);
         variables.keySet().removeIf(parameter -> !Tunable.isVariable(parameter));
-        return Tunable.set(node, variables);
+        return variables;
+    }
+
+    /** Whether the matrix or a tuning chooses variables of the node. */
+    public boolean choosesVariables() {
+        return !variables().isEmpty() || tunables.stream().map(Tunable::name).anyMatch(Tunable::isVariable);
     }
 
     private Origin origin(TestPlan plan) {

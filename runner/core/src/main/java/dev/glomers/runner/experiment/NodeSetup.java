@@ -2,7 +2,6 @@ package dev.glomers.runner.experiment;
 
 import dev.glomers.runner.programs.build.BuildRequest;
 import dev.glomers.runner.programs.project.BuildSettings;
-import dev.glomers.runner.programs.project.BuildVariables;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -10,13 +9,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Where a node is built and runs, and with which environment variables. The directory is absolute.
  *
  * @param user becomes the option {@code user} of the node's cells
- * @param builtBy the script that has built the node in its own directory; empty before that
+ * @param built present once its build has run
  */
 public record NodeSetup(
         String node,
@@ -24,7 +22,7 @@ public record NodeSetup(
         SortedMap<String, String> environment,
         Optional<NodeBuild> build,
         Optional<String> user,
-        String builtBy) {
+        Optional<Built> built) {
     /** The name of a node that an experiment writes as {@code node}, and so does not name. */
     public static final String UNNAMED = "node";
 
@@ -38,7 +36,7 @@ public record NodeSetup(
             SortedMap<String, String> environment,
             Optional<NodeBuild> build,
             Optional<String> user) {
-        this(node, folder, environment, build, user, "");
+        this(node, folder, environment, build, user, Optional.empty());
     }
 
     public NodeSetup(String node, Path folder, SortedMap<String, String> environment, Optional<NodeBuild> build) {
@@ -48,31 +46,10 @@ public record NodeSetup(
     /** The nodes of these cells that need a build, each once, in order. */
     public static List<NodeSetup> toBuild(List<Cell> cells) {
         return cells.stream()
-                .flatMap(cell ->
-                        cell.node() instanceof NodeSpec.Command command ? command.workplace().stream() : Stream.empty())
+                .flatMap(cell -> cell.setup().stream())
                 .filter(setup -> setup.build().isPresent())
                 .distinct()
                 .toList();
-    }
-
-    /** The setup with those variables of a matrix that its build reads. The others are added for each test. */
-    public NodeSetup withBuildVariables(SortedMap<String, String> variables) {
-        String script = build.map(NodeBuild::script).orElse("");
-        SortedMap<String, String> all = new TreeMap<>(variables);
-        all.keySet().removeIf(name -> !BuildVariables.isRead(name, script, folder));
-        environment.forEach(all::putIfAbsent);
-        return new NodeSetup(node, folder, all, build, user, builtBy);
-    }
-
-    /** The variables that a matrix gives to a cell. */
-    public static SortedMap<String, String> variablesOf(Cell cell) {
-        SortedMap<String, String> variables = new TreeMap<>();
-        cell.parameters().forEach((name, value) -> {
-            if (Tunable.isVariable(name)) {
-                variables.put(name.substring(Tunable.ENVIRONMENT_PREFIX.length()), value);
-            }
-        });
-        return variables;
     }
 
     /** Its build, which must be present. */
@@ -84,15 +61,39 @@ public record NodeSetup(
     }
 
     public NodeSetup with(Path otherDirectory, Optional<NodeBuild> otherBuild) {
-        return new NodeSetup(node, otherDirectory, environment, otherBuild, user, builtBy);
+        return new NodeSetup(node, otherDirectory, environment, otherBuild, user, built);
     }
 
-    /** The node after its build, which has left it in this directory. */
-    public NodeSetup builtIn(Path directory) {
-        String script = build.filter(its -> its.revision().isEmpty())
+    /** The node after its build. */
+    public NodeSetup builtIn(Built result) {
+        return new NodeSetup(node, result.place(), environment, Optional.empty(), user, Optional.of(result));
+    }
+
+    /** The script that has built the node from its current files; empty without one. */
+    String builtBy() {
+        return built.map(Built::by)
+                .filter(its -> its.revision().isEmpty())
                 .map(NodeBuild::script)
                 .orElse("");
-        return new NodeSetup(node, directory, environment, Optional.empty(), user, script);
+    }
+
+    /**
+     * Where a build has left its files.
+     *
+     * @param origin the node's own directory
+     * @param place the same directory, a copy of it, or its counterpart in the checkout
+     * @param checkout the temporary directory with the files of a revision
+     */
+    public record Built(NodeBuild by, Path origin, Path place, Optional<Path> checkout) {
+        /** Where the node finds a path of its own directory. Any other path stays. */
+        public Path placeOf(Path path) {
+            return path.startsWith(origin) ? place.resolve(origin.relativize(path)) : path;
+        }
+
+        /** The opposite of {@link #placeOf}. */
+        public Path originOf(Path path) {
+            return path.startsWith(place) ? origin.resolve(place.relativize(path)) : path;
+        }
     }
 
     /**

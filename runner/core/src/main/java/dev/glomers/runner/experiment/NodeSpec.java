@@ -6,6 +6,7 @@ import dev.glomers.bench.input.system.CommandReader;
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.programs.choice.Candidate;
+import dev.glomers.runner.programs.files.InterpreterCommand;
 import dev.glomers.runner.programs.files.UnusableNodeException;
 import dev.glomers.runner.programs.jvm.Jar;
 import dev.glomers.runner.programs.jvm.JavaCommand;
@@ -172,6 +173,15 @@ public sealed interface NodeSpec {
                     : Optional.of(workplace
                             .map(setup -> setup.folder().resolve(executable).normalize())
                             .orElse(executable));
+        }
+
+        /** The script of an interpreter, which itself stays the same when the node changes; else its own file. */
+        public Path mainFile() {
+            return InterpreterCommand.of(executable, arguments, workplace.map(NodeSetup::folder))
+                    .flatMap(InterpreterCommand::script)
+                    .filter(Files::isRegularFile)
+                    .or(this::ownFile)
+                    .orElse(executable);
         }
 
         /** The file that makes it this node: of one that an interpreter runs, what that is given. */

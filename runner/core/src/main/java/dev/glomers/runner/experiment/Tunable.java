@@ -68,11 +68,11 @@ public record Tunable(String name, List<String> values, boolean isRange) {
         // Without a workplace, the executable's path is absolute.
         NodeSetup setup = command.workplace()
                 .orElseGet(() -> new NodeSetup(
-                        command.label(), command.executable().resolveSibling(""), new TreeMap<>(), Optional.empty()));
+                        command.label(), command.mainFile().resolveSibling(""), new TreeMap<>(), Optional.empty()));
         SortedMap<String, String> all = new TreeMap<>(setup.environment());
         all.putAll(environment);
         NodeSetup changed =
-                new NodeSetup(setup.node(), setup.folder(), all, setup.build(), setup.user(), setup.builtBy());
+                new NodeSetup(setup.node(), setup.folder(), all, setup.build(), setup.user(), setup.built());
         return new NodeSpec.Command(command.executable(), arguments, Optional.of(changed));
     }
 }

@@ -12,10 +12,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Turns the progress of one node's build into the events of a run. */
-record BuildEvents(String node, Path log, StopSwitch stopSwitch, Consumer<RunEvent> events) implements BuildOwner {
+record BuildEvents(String node, String remark, Path log, StopSwitch stopSwitch, Consumer<RunEvent> events)
+        implements BuildOwner {
     @Override
     public void began(String description) {
-        events.accept(new RunEvent.BuildBegan(node, description));
+        events.accept(new RunEvent.BuildBegan(node, description + (remark.isEmpty() ? "" : "," + remark)));
     }
 
     @Override

@@ -154,6 +154,7 @@ record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
         List<CellWarning> remarks = new ArrayList<>();
         searched.warning().ifPresent(remarks::add);
         tries.remark().map(CellWarning::other).ifPresent(remarks::add);
+        context.identities().write(test.cell()).ifPresent(remarks::add);
         CellRecord result = test.withGrading(replay.addTo(test.grading()))
                 .toRecord(context.engine(), tries.count(), remarks)
                 .withBasis(searched.basis())

@@ -1,14 +1,13 @@
 package dev.glomers.runner.run;
 
 import dev.glomers.bench.process.os.ProcessCpu;
-import dev.glomers.bench.process.tracer.LinuxContainer;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellDetail;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.RunWriter;
-import dev.glomers.runner.engine.DockerEngine;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Expectation;
@@ -18,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 public final class ExperimentRun {
     private final Engine engine;
     private final RunWriter writer;
-
+    private final RunIdentities identities;
     private final Consumer<RunEvent> events;
     private final CellRun cellRun;
     private final Clock clock;
@@ -39,7 +39,6 @@ public final class ExperimentRun {
             Engine engine, RunWriter writer, long seed, RunOptions options, Consumer<RunEvent> listener, Clock clock) {
         this.engine = engine;
         this.writer = writer;
-
         this.events = event -> {
             synchronized (listener) {
                 listener.accept(event);
@@ -52,7 +51,8 @@ public final class ExperimentRun {
             }
         };
         this.clock = clock;
-        RunContext context = new RunContext(engine, writer, options, clock, stopSwitch, events, running -> {
+        this.identities = new RunIdentities(writer.directory(), writer.manifest(), engine, options);
+        RunContext context = new RunContext(engine, writer, options, identities, clock, stopSwitch, events, running -> {
             if (reportsRunningCells) {
                 events.accept(running);
             }
@@ -89,9 +89,7 @@ public final class ExperimentRun {
         try (NodeBuilds builds = new NodeBuilds(writer.directory(), writer::addProvenance, stopSwitch, events)) {
             List<Cell> virtual = new ArrayList<>();
             List<Cell> real = new ArrayList<>();
-            List<Cell> ready = builds.ready(cells, fates -> fates.addTo(writer));
-            boolean runsOnOtherSystem = engine instanceof DockerEngine && LinuxContainer.isNeeded();
-            for (Cell cell : runsOnOtherSystem ? builds.forContainers(ready) : ready) {
+            for (Cell cell : builds.readyFor(engine, cells, fates -> fates.addTo(writer))) {
                 if (cell.node() instanceof NodeSpec.Missing missing) {
                     skip(cell, missing);
                 } else {
@@ -126,6 +124,7 @@ public final class ExperimentRun {
         Grade grade = isMissed ? Grade.MISSED : Grade.NONE;
         CellRecord record =
                 CellRecord.withoutResults(cell.planned(), writer.manifest(), node.status(), grade, results, node.why());
+        Optional<CellWarning> unused = identities.write(cell);
         writer.writeDetail(cell.id(), CellDetail.NONE);
         writer.writeCell(record);
         events.accept(new RunEvent.CellEnded(record, Archive.cellFolder(writer.directory(), cell.id()), ""));

@@ -8,6 +8,7 @@ import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.programs.files.InterpreterCommand;
+import dev.glomers.runner.programs.files.ProgramDirectories;
 import dev.glomers.runner.programs.project.Projects;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,9 +29,6 @@ import java.util.stream.Stream;
  * @param isInContainer whether this runner is the one in our image
  */
 public record InputFiles(Path bundled, Optional<Path> checkoutJar, boolean isInContainer) {
-    /** A container has programs and libraries of its own here. */
-    private static final List<Path> SYSTEM_TREES = paths("/bin /dev /etc /lib /lib64 /proc /sbin /sys /usr");
-
     /** A mount at one of these would hide what the container needs, so only single files in them are mounted. */
     private static final List<Path> SHARED_DIRECTORIES = paths("/ /node /opt /results /tmp /var /work");
 
@@ -55,7 +53,8 @@ public record InputFiles(Path bundled, Optional<Path> checkoutJar, boolean isInC
                                 .add(cell.id()));
             }
         }
-        paths.removeIf(path -> SYSTEM_TREES.stream().anyMatch(path::startsWith));
+        // A container has programs and libraries of its own.
+        paths.removeIf(ProgramDirectories::isOfSystem);
         // A mounted node must be the very file that the experiment names.
         boolean isFromImage = isAsShipped && nodes.keySet().stream().noneMatch(node -> node.startsWith(bundled));
         if (isFromImage) {

@@ -4,14 +4,19 @@ import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.process.os.HostCommands;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.process.program.ProgramFile;
+import dev.glomers.bench.process.tracer.LinuxContainer;
+import dev.glomers.bench.support.WorkingDirectory;
 import dev.glomers.runner.archive.ArchiveException;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.ProgramFates;
+import dev.glomers.runner.engine.DockerEngine;
+import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Challenges;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.NodeSetup;
+import dev.glomers.runner.experiment.NodeSetup.Built;
 import dev.glomers.runner.experiment.NodeSetup.NodeBuild;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.programs.build.BuildLog;
@@ -41,6 +46,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,8 +116,11 @@ public final class NodeBuilds implements AutoCloseable {
     }
 
     private BuildSteps stepsHere(String script, SortedMap<String, String> environment) {
-        return steps(new NodeSetup(
-                NodeSetup.UNNAMED, Path.of("").toAbsolutePath(), environment, Optional.of(NodeBuild.of(script))));
+        return steps(
+                new NodeSetup(
+                        NodeSetup.UNNAMED, WorkingDirectory.get(), environment, Optional.of(NodeBuild.of(script))),
+                isInContainer,
+                "");
     }
 
     /**
@@ -128,111 +139,97 @@ public final class NodeBuilds implements AutoCloseable {
             return cells;
         }
         fates.clear();
-        for (SharedBuild build : builds) {
-            build(build, false);
-        }
-        keepApart(builds.stream().filter(SharedBuild::writesAnywhere).toList());
+        buildAll(builds);
         Map<Cell, NodeSpec> built = new LinkedHashMap<>();
         builds.forEach(build -> built.putAll(build.nodes()));
         List<Cell> ready = cells.stream()
                 .map(cell -> cell.with(built.getOrDefault(cell, cell.node())))
                 .toList();
-        List<Cell> changed = new ArrayList<>(ready);
-        changed.removeAll(cells);
-        SortedMap<String, String> facts = Provenance.ofNodes(changed, true);
-        for (NodeSetup setup : NodeSetup.toBuild(cells)) {
-            setup.build()
-                    .flatMap(NodeBuild::revision)
-                    .ifPresent(revision -> facts.put("node " + setup.node() + "-commit", revision.commit()));
-        }
-        provenance.accept(facts);
+        provenance.accept(Provenance.ofBuilds(cells, ready));
         found.accept(
                 new ProgramFates(fates.values().stream().flatMap(List::stream).toList()));
         return ready;
     }
 
-    /** If a script has overwritten the node of another one, those of that directory run again, and each node runs in a copy. */
-    private void keepApart(List<SharedBuild> scripts) throws InterruptedException {
-        if (scripts.size() < 2) {
-            return;
-        }
-        for (List<SharedBuild> neighbors :
-                CellGroup.by(scripts, build -> build.setup().folder()).values()) {
-            if (neighbors.stream().anyMatch(build -> build.overwritten().isPresent())) {
-                for (SharedBuild build : neighbors) {
-                    build(build, true);
-                }
+    /** Like {@link #ready}, with the programs that this engine can run. */
+    public List<Cell> readyFor(Engine engine, List<Cell> cells, Consumer<ProgramFates> found)
+            throws InterruptedException {
+        List<Cell> ready = ready(cells, found);
+        return engine instanceof DockerEngine && LinuxContainer.isNeeded() ? forContainers(ready) : ready;
+    }
+
+    private void buildAll(List<SharedBuild> builds) throws InterruptedException {
+        ScriptBuilds scripts = new ScriptBuilds(this::build, leftOutOfCopies());
+        for (List<SharedBuild> group : CellGroup.by(
+                        builds, build -> build.writesAnywhere() ? build.setup().folder() : build)
+                .values()) {
+            if (group.get(0).writesAnywhere() && builds.size() > 1) {
+                scripts.run(group);
+            } else {
+                build(group.get(0), false);
             }
         }
-        for (SharedBuild build : scripts) {
-            String node = build.setup().node();
-            if (scripts.subList(0, scripts.indexOf(build)).stream().anyMatch(build::hasSameFilesAs)) {
-                events.accept(
-                        new RunEvent.BuildSkipped(
-                                node,
-                                "Warning: the build of " + node
-                                        + " has left the files of an earlier build as they were. If they should differ, let it clean first, as make -B does."));
-            }
-            build.overwritten()
-                    .ifPresent(file -> build.nodes()
-                            .replaceAll(
-                                    (cell, unused) -> notBuilt(node + " was built, but another build has overwritten "
-                                            + file + ". Let each build write a file of its own.")));
-        }
+        scripts.dropOverwrittenNodes();
+        scripts.idleBuild()
+                .ifPresent(build -> events.accept(new RunEvent.BuildSkipped(
+                        build.setup().node(),
+                        "Warning: the build of " + build.setup().node() + variablesOf(build)
+                                + " has left the files of an earlier build as they were. If they should differ, let it"
+                                + " clean first, as make -B does.")));
+    }
+
+    private Predicate<Path> leftOutOfCopies() {
+        return ScriptOutput.leftOut(directory.toAbsolutePath().normalize());
+    }
+
+    /** The words that tell the builds of one node apart, such as {@code " with env.BATCH=10"}. */
+    private static String variablesOf(SharedBuild build) {
+        String all = build.cells().get(0).variables().entrySet().stream()
+                .map(Object::toString)
+                .collect(Collectors.joining(", "));
+        return all.isEmpty() ? "" : " with " + all;
     }
 
     private void build(SharedBuild build, boolean needsCopy) throws InterruptedException {
         NodeSetup setup = build.setup();
-        BuildSteps steps = steps(setup);
         build.nodes().clear();
         fates.remove(build);
         try {
-            Path built = runScript(setup, steps);
-            Path folder = needsCopy
-                    ? ScriptOutput.keep(
-                            setup.request(isInContainer),
-                            directory.toAbsolutePath().normalize())
-                    : built;
+            Built built = runScript(setup, steps(setup, isInContainer, variablesOf(build)), needsCopy);
             for (List<Cell> same : CellGroup.by(
                             build.cells(),
                             cell -> List.of(
-                                    entryOf(cell), commandIn(folder, cell).program()))
+                                    entryOf(cell), commandIn(built, cell).program()))
                     .values()) {
-                findNodes(build, same, folder, steps);
+                findNodes(build, same, built);
             }
         } catch (BuildFailedException e) {
             build.cells().forEach(cell -> build.nodes().put(cell, notBuilt(setup, e)));
-        } catch (IOException e) {
-            throw ArchiveException.notWritten(setup.folder(), e);
         }
-        build.noteFiles();
     }
 
     /** On macOS, builds the projects' programs again for the containers of the engine. Probes need them for macOS. */
     List<Cell> forContainers(List<Cell> cells) throws InterruptedException {
-        Map<List<Object>, NodeSpec> nodes = new LinkedHashMap<>();
+        Map<NodeSpec, NodeSpec> nodes = new LinkedHashMap<>();
         List<Cell> ready = new ArrayList<>();
         for (Cell cell : cells) {
-            List<Object> key = List.of(cell.node(), NodeSetup.variablesOf(cell));
-            if (!nodes.containsKey(key)
-                    && cell.node() instanceof NodeSpec.Command command
+            if (cell.resolvedNode() instanceof NodeSpec.Command command
+                    && !nodes.containsKey(command)
                     && Projects.rootOf(command.program()).isPresent()) {
-                nodes.put(key, forContainer(command, NodeSetup.variablesOf(cell)));
+                nodes.put(command, forContainer(command));
             }
-            ready.add(cell.with(nodes.getOrDefault(key, cell.node())));
+            ready.add(cell.with(nodes.getOrDefault(cell.resolvedNode(), cell.node())));
         }
         return ready;
     }
 
-    private NodeSpec forContainer(NodeSpec.Command command, SortedMap<String, String> variables)
-            throws InterruptedException {
+    private NodeSpec forContainer(NodeSpec.Command command) throws InterruptedException {
         Path root = Projects.rootOf(command.program()).orElseThrow();
         NodeSetup setup = command.workplace()
                 .orElse(new NodeSetup(NodeSetup.UNNAMED, root, new TreeMap<>(), Optional.empty()))
-                .with(root, Optional.of(NodeBuild.of(NodeBuild.AUTO)))
-                .withBuildVariables(variables);
+                .with(root, Optional.of(NodeBuild.of(NodeBuild.AUTO)));
         try {
-            return steps(setup, true).programsAt(command.program()).stream()
+            return steps(setup, true, "").programsAt(command.program()).stream()
                     .flatMap(found -> found.possibleNodes().stream())
                     .map(program -> program.canStart()
                             ? command.running(program)
@@ -244,44 +241,56 @@ public final class NodeBuilds implements AutoCloseable {
         }
     }
 
-    /** Returns the directory in which the node now is. */
-    private Path runScript(NodeSetup setup, BuildSteps steps) throws InterruptedException {
-        Optional<NodeBuild.Revision> revision = setup.build().orElseThrow().revision();
-        if (revision.isEmpty()) {
-            steps.runScript();
-            return setup.folder();
+    private Built runScript(NodeSetup setup, BuildSteps steps, boolean needsCopy) throws InterruptedException {
+        NodeBuild build = setup.build().orElseThrow();
+        if (build.revision().isPresent()) {
+            return runScriptAt(build.revision().get(), setup, steps);
         }
+        steps.runScript();
+        try {
+            Path place =
+                    needsCopy ? ScriptOutput.keep(setup.request(isInContainer), leftOutOfCopies()) : setup.folder();
+            return new Built(build, setup.folder(), place, Optional.empty());
+        } catch (IOException e) {
+            throw ArchiveException.notWritten(setup.folder(), e);
+        }
+    }
+
+    private Built runScriptAt(NodeBuild.Revision revision, NodeSetup setup, BuildSteps steps)
+            throws InterruptedException {
+        NodeBuild build = setup.build().orElseThrow();
         try {
             Path tree = scratch().resolve(fileName(setup));
             // Two nodes of the command line can have the same name.
             for (int number = 2; Files.exists(tree); number++) {
                 tree = tree.resolveSibling(fileName(setup) + "-" + number);
             }
-            Path folder = revision.get().directoryIn(Files.createDirectory(tree), setup.folder());
-            steps.runScriptAt(
-                    setup.build().orElseThrow().describe(),
-                    revision.get().folder(),
-                    revision.get().commit(),
-                    tree,
-                    folder);
-            return folder;
+            Path folder = revision.directoryIn(Files.createDirectory(tree), setup.folder());
+            steps.runScriptAt(build.describe(), revision.folder(), revision.commit(), tree, folder);
+            return new Built(build, setup.folder(), folder, Optional.of(tree));
         } catch (IOException e) {
             throw ArchiveException.notWritten(directory.resolve(log(setup)), e);
         }
     }
 
     /** @param cells those of one entry whose command begins with the same word */
-    private void findNodes(SharedBuild build, List<Cell> cells, Path folder, BuildSteps steps)
-            throws InterruptedException {
-        NodeSetup setup = build.setup();
-        Path named = commandIn(folder, cells.get(0)).program();
+    private void findNodes(SharedBuild build, List<Cell> cells, Built built) throws InterruptedException {
+        // Entries share a script, but a project is built under the name of the entry that needs it.
+        NodeSetup setup = cells.get(0).setup().orElseThrow();
+        BuildSteps steps = steps(setup, isInContainer, variablesOf(build));
+        Path folder = built.place();
+        Path named = commandIn(built, cells.get(0)).program();
         try {
             Optional<Candidates> found = named.isAbsolute() ? steps.programsAt(named) : Optional.empty();
             if (found.isEmpty()) {
                 for (Cell cell : cells) {
-                    NodeSpec.Command command = commandIn(folder, cell);
+                    NodeSpec.Command command = commandIn(built, cell);
                     build.nodes()
-                            .put(cell, Jar.isAt(named) ? command.running(new Jar(named)) : checked(command, setup));
+                            .put(
+                                    cell,
+                                    Jar.isAt(named)
+                                            ? command.running(new Jar(named))
+                                            : checked(command, build.setup()));
                 }
                 return;
             }
@@ -289,15 +298,13 @@ public final class NodeBuilds implements AutoCloseable {
                 throw NoNode.inDirectory(named);
             }
             current.addAll(found.get().startable());
-            SortedMap<String, String> variables = NodeSetup.variablesOf(cells.get(0));
-            setup.environment().forEach(variables::putIfAbsent);
-            Probes probes = new Probes(variables, Optional.of(folder));
+            Probes probes = new Probes(setup.environment(), Optional.of(folder));
             Choice choice = stopSwitch
                     .get(() -> Choice.ofAll(found.get(), Challenges.of(cells), probes))
                     .narrowed();
             fates.computeIfAbsent(build, key -> new ArrayList<>()).addAll(choice.fates(entryOf(cells.get(0)), folder));
             cells.forEach(cell ->
-                    build.nodes().put(cell, new BuiltPrograms(choice).nodeOf(cell, commandIn(folder, cell))));
+                    build.nodes().put(cell, new BuiltPrograms(choice).nodeOf(cell, commandIn(built, cell))));
         } catch (BuildFailedException | UnusableNodeException e) {
             cells.forEach(cell -> build.nodes().put(cell, notBuilt(setup, e)));
         }
@@ -308,10 +315,17 @@ public final class NodeBuilds implements AutoCloseable {
         return cell.parameters().getOrDefault(Experiment.NODE, "");
     }
 
-    private static NodeSpec.Command commandIn(Path folder, Cell cell) {
-        NodeSpec.Command planned = (NodeSpec.Command) cell.node();
+    private static NodeSpec.Command commandIn(Built built, Cell cell) {
+        NodeSpec.Command planned = (NodeSpec.Command) cell.resolvedNode();
+        // A command that names its files by absolute paths must find those of a copy, too.
+        UnaryOperator<String> moved =
+                word -> word.startsWith("/") && built.checkout().isEmpty()
+                        ? word.replace(built.origin() + "/", built.place() + "/")
+                        : word;
         return new NodeSpec.Command(
-                planned.executable(), planned.arguments(), planned.workplace().map(setup -> setup.builtIn(folder)));
+                Path.of(moved.apply(planned.executable().toString())),
+                planned.arguments().stream().map(moved).toList(),
+                planned.workplace().map(setup -> setup.builtIn(built)));
     }
 
     private static NodeSpec checked(NodeSpec.Command command, NodeSetup setup) {
@@ -332,16 +346,13 @@ public final class NodeBuilds implements AutoCloseable {
         return notBuilt(setup.node() + " was not built: " + cause.getMessage() + "." + hint);
     }
 
-    private BuildSteps steps(NodeSetup setup) {
-        return steps(setup, isInContainer);
-    }
-
-    private BuildSteps steps(NodeSetup setup, boolean isForContainer) {
+    /** @param remark follows the description of each step */
+    private BuildSteps steps(NodeSetup setup, boolean isForContainer, String remark) {
         Path log = directory.resolve(log(setup));
         return new BuildSteps(
                 setup.request(isForContainer),
                 logs.computeIfAbsent(log, BuildLog::new),
-                new BuildEvents(setup.node(), log, stopSwitch, events));
+                new BuildEvents(setup.node(), remark, log, stopSwitch, events));
     }
 
     private static String fileName(NodeSetup setup) {

@@ -3,6 +3,7 @@ package dev.glomers.runner.run;
 import dev.glomers.bench.input.InvalidTestException;
 import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.plan.TestOption;
+import dev.glomers.bench.process.program.NodeVariables;
 import dev.glomers.bench.support.yaml.Location;
 import dev.glomers.bench.support.yaml.Problem;
 import dev.glomers.bench.workload.Workloads;
@@ -13,8 +14,10 @@ import dev.glomers.runner.support.UserError;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Finds requirements of an experiment that the harness doesn't support, before anything runs. */
 public final class Preflight {
@@ -83,6 +86,11 @@ public final class Preflight {
                     "choose --engine simulator, which runs them"));
         }
         if (!harness.isBench) {
+            variableOfSimulator(cell)
+                    .ifPresent(variable -> found.add(new Unsupported(
+                            "command",
+                            "no " + variable + ": " + harness.name + " starts all nodes with the same command",
+                            "choose --engine simulator, or write $" + variable + " for the text itself")));
             cell.options()
                     .forEach((name, value) -> TestOption.of(name)
                             .filter(option -> !option.isOfPatch()
@@ -92,6 +100,14 @@ public final class Preflight {
                                     name, onlyOfMaelstrom(option, harness), fix(option, value, harness)))));
         }
         return found;
+    }
+
+    private static Optional<String> variableOfSimulator(Cell cell) {
+        Stream<String> values = cell.setup().stream().flatMap(setup -> setup.environment().values().stream());
+        return Stream.concat(cell.node().arguments().stream(), values)
+                .filter(text -> cell.node() instanceof NodeSpec.Command)
+                .flatMap(text -> NodeVariables.firstIn(text).stream())
+                .findFirst();
     }
 
     /**

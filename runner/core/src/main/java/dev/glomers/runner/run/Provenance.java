@@ -3,6 +3,7 @@ package dev.glomers.runner.run;
 import static java.util.stream.Collectors.joining;
 
 import dev.glomers.bench.process.image.Image;
+import dev.glomers.bench.support.WorkingDirectory;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.engine.JarHash;
@@ -13,7 +14,9 @@ import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.programs.project.Projects;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +58,7 @@ public final class Provenance {
                     .flatMap(path -> commit(its))
                     .ifPresent(commit -> facts.put(name + COMMIT, commit));
         });
-        facts.put(RunManifest.FOLDER, Path.of("").toAbsolutePath().toString());
+        facts.put(RunManifest.FOLDER, WorkingDirectory.get().toString());
         String jdk = System.getProperty("java.vm.name") + " " + Runtime.version();
         facts.put("runner-jdk", jdk);
         // That of our nodes. An engine that runs them elsewhere replaces this fact.
@@ -70,6 +73,11 @@ public final class Provenance {
         return facts;
     }
 
+    /** The name of the fact with the commit of a node. */
+    public static String commitFact(NodeSetup node) {
+        return NODE + node.node() + COMMIT;
+    }
+
     /** With {@code -dirty} if files were changed. */
     private static Optional<String> commit(Path directory) {
         return Git.ask(directory, "describe", "--always", "--dirty", "--abbrev=40", "--exclude=*");
@@ -77,8 +85,7 @@ public final class Provenance {
 
     /**
      * Facts about {@code nodes}: the hash of the main file, the commit of its directory, and the digests of images. Hashes of what this run
-     * built have another name, because two builds of the same source may differ, and that must not prevent resuming the
-     * run.
+     * built have another name, because a command that reproduces a test must then build them, too.
      */
     public static SortedMap<String, String> ofNodes(List<Cell> cells, boolean isBuilt) {
         SortedMap<String, String> facts = new TreeMap<>();
@@ -100,6 +107,19 @@ public final class Provenance {
         String suffix = isBuilt ? "-sha256-as-built" : "-sha256";
         files.forEach((name, file) -> sha256(file).ifPresent(hash -> facts.put(name + suffix, hash)));
         facts.putAll(ofImages(CellInputs.of(cells).images()));
+        return facts;
+    }
+
+    /** The facts that are known once these planned cells have become those built ones. */
+    public static SortedMap<String, String> ofBuilds(List<Cell> planned, List<Cell> built) {
+        List<Cell> changed = new ArrayList<>(built);
+        changed.removeAll(new HashSet<>(planned));
+        SortedMap<String, String> facts = ofNodes(changed, true);
+        for (NodeSetup setup : NodeSetup.toBuild(planned)) {
+            setup.build()
+                    .flatMap(NodeSetup.NodeBuild::revision)
+                    .ifPresent(revision -> facts.put(commitFact(setup), revision.commit()));
+        }
         return facts;
     }
 

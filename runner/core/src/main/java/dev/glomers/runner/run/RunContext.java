@@ -15,6 +15,7 @@ record RunContext(
         Engine engine,
         RunWriter writer,
         RunOptions options,
+        RunIdentities identities,
         Clock clock,
         StopSwitch stopSwitch,
         Consumer<RunEvent> events,
@@ -32,6 +33,7 @@ record RunContext(
     /** @param purpose what the status line calls the test; empty for the cell's own */
     Attempt newAttempt(Cell cell, Path work, String purpose) throws IOException {
         return Attempt.in(work, cell.id(), writer.manifest().runId(), Timing.limit(cell, engine))
+                .addingUsedFilesTo(identities.usedBy(cell))
                 .withSyscallRecords(options.runsTwice())
                 .withStatusListener(new CellStatusEvents(cell, purpose, statusEvents));
     }

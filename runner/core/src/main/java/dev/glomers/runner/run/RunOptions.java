@@ -1,10 +1,13 @@
 package dev.glomers.runner.run;
 
 import dev.glomers.bench.process.SearchBudget;
+import dev.glomers.runner.experiment.Cell;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * How a run treats its cells.
@@ -74,6 +77,30 @@ public record RunOptions(
 
     private RunOptions withRaces(Races other) {
         return new RunOptions(jobs, retries, failsDisturbed, packsStores, isFailFast, runsTwice, other);
+    }
+
+    /** The flags that can change a result, with their values, unless these are the defaults. */
+    public SortedMap<String, String> flags() {
+        SortedMap<String, String> flags = new TreeMap<>();
+        if (runsTwice) {
+            flags.put("--twice", "set");
+        }
+        if (failsDisturbed) {
+            flags.put("--fail-disturbed", "set");
+        }
+        races.budget()
+                .ifPresent(budget ->
+                        flags.put("--race-budget", Timing.show(budget.time()) + (budget.isCpuTime() ? " of CPU" : "")));
+        return flags;
+    }
+
+    /** The same for one test. */
+    SortedMap<String, String> flagsOf(Cell cell) {
+        SortedMap<String, String> flags = flags();
+        if (raceTested().contains(cell.id())) {
+            flags.put("the search for races", "wanted");
+        }
+        return flags;
     }
 
     /** The ids of the cells whose own test is followed by a search for races. */

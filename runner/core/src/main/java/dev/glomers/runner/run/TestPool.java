@@ -1,6 +1,7 @@
 package dev.glomers.runner.run;
 
 import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.engine.Attempt;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -30,6 +32,7 @@ public final class TestPool implements AutoCloseable {
     private final ExecutorService threads;
     private final StopSwitch stopSwitch = new StopSwitch();
     private final Path scratch = ScratchDirectory.create();
+    private Optional<RunIdentities> identities = Optional.empty();
 
     public TestPool(Engine engine, OptionalInt jobs) {
         this.engine = engine;
@@ -93,9 +96,21 @@ public final class TestPool implements AutoCloseable {
         try (HarnessTurns.Turn turn = turns.ofCell(CpuShare.of(cell, engine, jobs))) {
             return stopSwitch.get(() -> {
                 turn.begin();
-                return WatchedTest.run(engine, task, attempt);
+                Optional<RunIdentities> recorder = identities.filter(all -> all.isFirstOf(cell));
+                WatchedTest test = WatchedTest.run(
+                        engine,
+                        task,
+                        recorder.map(all -> attempt.addingUsedFilesTo(all.usedBy(cell)))
+                                .orElse(attempt));
+                Optional<CellWarning> unused = recorder.flatMap(all -> all.write(cell));
+                return test;
             });
         }
+    }
+
+    /** Records the identity of the first test of each cell. Call this before any test. */
+    public void recordIn(RunIdentities ofHunt) {
+        identities = Optional.of(ofHunt);
     }
 
     /** Kills the running tests and builds. Whoever waits for them gets an {@link InterruptedException}. */

@@ -50,7 +50,7 @@ public final class Schemas {
     }
 
     /** What is wrong with one file. */
-    static List<String> complaints(String what, Path file) throws IOException {
+    public static List<String> complaints(String what, Path file) throws IOException {
         String content = Files.readString(file);
         int version = MAPPER.readTree(content).path("schema").asInt(1);
         Schema schema =

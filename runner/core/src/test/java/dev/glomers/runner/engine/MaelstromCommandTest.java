@@ -32,6 +32,8 @@ final class MaelstromCommandTest {
             Files.writeString(file, "#!/bin/sh\n");
             Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
         }
+        Files.createDirectory(folder.resolve("empty"));
+        Files.createSymbolicLink(folder.resolve("app/link"), folder.resolve("other/y.rb"));
     }
 
     private PreparedTest test(String node) {
@@ -45,7 +47,7 @@ final class MaelstromCommandTest {
     }
 
     private String mounts(PreparedTest test) {
-        return MaelstromCommand.mounts(test.plan()).map(NodeMounts::sources).orElse(List.of()).stream()
+        return ContainerLaunch.mounts(test.plan()).map(NodeMounts::sources).orElse(List.of()).stream()
                 .map(path -> path.toString().replace(folder.toString(), "@"))
                 .collect(Collectors.joining(" "));
     }
@@ -63,6 +65,13 @@ final class MaelstromCommandTest {
             {command: [sh, @/other/y.rb]}                             | @/app @/other | /node/app sh /node/other/y.rb
             {command: [/bin/sh, @/other/y.rb, @/app/a.json]}          | @/other @/app/a.json | -- sh /node/other/y.rb /node/app/a.json
             {command: [/bin/sh, -c, cat]}                             | ''            | -- sh -c cat
+            {command: [@/app/node], cwd: .}                           | @/app         | /node /node/node
+            {command: [../other/y.rb], cwd: .}                        | @/app @/other | /node/app ../other/y.rb
+            {command: [./link], cwd: .}                               | @/app @/other | /node/app /node/other/y.rb
+            {command: [./node, --conf=@/other/y.rb]}                  | @/app @/other/y.rb | -- --conf=/node/other/y.rb
+            {command: [./node, @/other, @/empty, /etc/hosts]}         | @/app @/other | -- /node/other @/empty /etc/hosts
+            {command: [./node], env: {A: "@/other:/usr/lib"}}         | @/app @/other | A=/node/other:/usr/lib ./node
+            {command: [./node, $$$$NODE, $HOME]}                      | @/app         | -- $$NODE $HOME
             {command: [./node, echo]}                                 | @/app         | -- echo
             """)
     void theImagesInterpreterRunsTheMountedScript(String node, String mounts, String end) {
@@ -71,7 +80,16 @@ final class MaelstromCommandTest {
         String argv = String.join(" ", MaelstromCommand.argv(test, Path.of("launcher"), true, false));
 
         assertEquals(mounts, mounts(test));
-        assertTrue(argv.endsWith(" " + end), argv);
+        assertTrue(argv.endsWith(" " + end.replace("@", folder.toString())), argv);
+    }
+
+    @Test
+    void aProgramWithAVariableOfTheMatrixIsStartedFromItsMount() {
+        PreparedTest test = test("./node\nmatrix: {env.BATCH: [10]}");
+
+        String argv = String.join(" ", MaelstromCommand.argv(test, Path.of("launcher"), true, false));
+
+        assertTrue(argv.endsWith(" /node BATCH=10 /node/node"), argv);
     }
 
     @Test
@@ -79,7 +97,7 @@ final class MaelstromCommandTest {
         PreparedTest test = test("/usr/bin/env");
 
         assertEquals("/usr/bin/env", mounts(test));
-        assertEquals(Optional.empty(), MaelstromCommand.nodeDirectory(test.plan()));
+        assertEquals(Optional.empty(), ContainerLaunch.nodeDirectory(test.plan()));
     }
 
     @Test

@@ -143,7 +143,7 @@ public final class CompareCommand extends ArchiveCommand {
         OptionalDouble limit = threshold == null ? OptionalDouble.empty() : OptionalDouble.of(share(threshold));
         int mostRepeats = mostRepeats();
         ComparisonReport report = compare(metrics(), limit);
-        SeedProcess seeds = new SeedProcess(spec().root().userObject().getClass(), err());
+        AddedSeeds seeds = new AddedSeeds(this);
         if (addsSeeds) {
             report = MoreSeeds.untilDecided(report, mostRepeats, seeds);
         }

@@ -67,7 +67,7 @@ public abstract class GlomersCommand implements Callable<Integer> {
     }
 
     /** Prints on stderr, within the width of the screen. */
-    protected final void printAside(String text) {
+    public final void printAside(String text) {
         text.lines().forEach(line -> terminal().folded(line, "").forEach(err()::println));
     }
 

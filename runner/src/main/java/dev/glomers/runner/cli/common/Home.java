@@ -6,7 +6,6 @@ import dev.glomers.runner.engine.image.Checkout;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.ExperimentFiles;
 import dev.glomers.runner.experiment.NodeSpec;
-import dev.glomers.runner.programs.files.InterpreterCommand;
 import dev.glomers.runner.run.InputFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,7 +80,7 @@ public record Home(Path folder) {
                 files.put("node " + services.label(), services.file().path());
             } else if (cell.node() instanceof NodeSpec.Command command
                     && command.workplace().isEmpty()) {
-                Path path = ownFile(command);
+                Path path = command.mainFile();
                 // Two nodes may have the same label.
                 Path other = files.putIfAbsent("node " + command.label(), path);
                 if (other != null && !other.equals(path)) {
@@ -90,14 +89,5 @@ public record Home(Path folder) {
             }
         }
         return files;
-    }
-
-    /** The script of an interpreter, which itself stays the same when the node changes; else the executable. */
-    private static Path ownFile(NodeSpec.Command command) {
-        return InterpreterCommand.of(command.executable(), command.arguments(), Optional.empty())
-                .flatMap(InterpreterCommand::script)
-                .filter(Files::isRegularFile)
-                .or(command::ownFile)
-                .orElse(command.executable());
     }
 }

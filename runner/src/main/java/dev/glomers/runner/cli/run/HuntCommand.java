@@ -14,8 +14,10 @@ import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.HuntScope;
 import dev.glomers.runner.archive.HuntVerdict;
 import dev.glomers.runner.archive.HuntWriter;
+import dev.glomers.runner.archive.Identity;
 import dev.glomers.runner.archive.InjectionFile;
 import dev.glomers.runner.archive.ReplayRecord;
+import dev.glomers.runner.archive.RunIdentity;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.cli.archive.ReportCommand;
 import dev.glomers.runner.cli.common.BarLine;
@@ -40,7 +42,10 @@ import dev.glomers.runner.report.ArchiveReport;
 import dev.glomers.runner.report.hunt.HuntReport;
 import dev.glomers.runner.run.CellTask;
 import dev.glomers.runner.run.NodeBuilds;
+import dev.glomers.runner.run.RunIdentities;
+import dev.glomers.runner.run.RunOptions;
 import dev.glomers.runner.run.Timing;
+import dev.glomers.runner.run.identity.PlannedIdentity;
 import dev.glomers.runner.search.hunt.ControlRun;
 import dev.glomers.runner.search.hunt.FailureNames;
 import dev.glomers.runner.search.hunt.FailureShrinker;
@@ -57,7 +62,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -173,6 +180,8 @@ public final class HuntCommand extends SearchCommand {
         RunManifest.Shard shard = shards.of(cells).orElse(null);
         RunManifest run =
                 new NewRun(experiment, shard, chosen, from, "", ProcessArguments.get()).manifest(archive.open());
+        Identity identity = PlannedIdentity.of(run, cells, Map.of());
+        Function<Path, RunIdentities> identities = hunt -> new RunIdentities(hunt, run, engine, new RunOptions());
         HuntManifest planned = HuntManifest.begun(
                         run, how, seeds, limits.budget().toMillis())
                 .withCpuBudget(limits.isCpuBudget())
@@ -184,7 +193,14 @@ public final class HuntCommand extends SearchCommand {
                 archive.open().huntsOf(experiment.name()),
                 archive.open()::hunt,
                 directory -> !isDone(HuntRecord.manifest(directory), planned, limits),
-                directory -> HuntRecord.manifest(directory).differences(planned)));
+                directory -> {
+                    HuntManifest there = HuntRecord.manifest(directory);
+                    List<String> differences = RunIdentity.differences(directory, there.run(), identity, run, false);
+                    differences.addAll(there.differences(planned));
+                    return differences.isEmpty()
+                            ? identities.apply(directory).check(cells).changes()
+                            : differences;
+                }));
         RunManifest.Resumption resumption = new RunManifest.Resumption(run.start(), run.argv());
         HuntWriter writer = unfinished
                 .map(hunt -> HuntWriter.resume(hunt, resumption, seeds, planned.budgetMs()))
@@ -194,6 +210,8 @@ public final class HuntCommand extends SearchCommand {
             Terminal terminal = terminal();
             Watcher watcher = new Watcher(writer, known, terminal);
             HuntRun huntRun = new HuntRun(engine, cells, limits, part, how, watcher);
+            identity.writeIn(writer.directory());
+            huntRun.recordIn(identities.apply(writer.directory()));
             writer.writeChecklist(huntRun.checklist());
             terminal.text("Up to " + Plural.of(huntRun.maxTests(), "test") + ", seeds " + from + " to "
                     + (from + seeds - 1)

@@ -3,16 +3,20 @@ package dev.glomers.runner.cli.run;
 import dev.glomers.bench.support.Version;
 import dev.glomers.bench.support.yaml.Problem;
 import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.Identity;
 import dev.glomers.runner.archive.RunInputs;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunManifest.Shard;
+import dev.glomers.runner.archive.RunWriter;
 import dev.glomers.runner.cli.common.Home;
 import dev.glomers.runner.cli.machine.EngineChoice;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.run.ImageCommit;
 import dev.glomers.runner.run.Provenance;
+import dev.glomers.runner.run.RunOptions;
 import dev.glomers.runner.run.SupportedCells;
+import dev.glomers.runner.run.identity.PlannedIdentity;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -29,6 +33,17 @@ record NewRun(
         List<String> argv) {
     List<Cell> cells() {
         return experiment.cells();
+    }
+
+    Identity identity(RunManifest manifest, RunOptions options) {
+        return PlannedIdentity.of(
+                manifest, shard == null ? cells() : chosen.supported().cells(), options.flags());
+    }
+
+    RunWriter start(Archive archive, RunManifest manifest, RunOptions options) {
+        RunWriter writer = archive.startRun(manifest);
+        identity(manifest, options).writeIn(writer.directory());
+        return writer;
     }
 
     RunManifest manifest(Archive archive) {

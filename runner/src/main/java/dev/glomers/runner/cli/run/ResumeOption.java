@@ -1,6 +1,7 @@
 package dev.glomers.runner.cli.run;
 
 import dev.glomers.bench.cli.common.HelpHeading;
+import dev.glomers.runner.archive.Identity;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.cli.selection.ExperimentArgument;
 import dev.glomers.runner.support.UserError;
@@ -57,10 +58,13 @@ final class ResumeOption {
                     .isPresent();
         }
 
-        private UserError differs(Path directory) {
-            return new UserError("--resume: found " + directory + ", which began with something else\n    "
-                    + String.join("\n    ", differences.apply(directory))
-                    + "\n    undo the change, or start a new " + kind + " without --resume");
+        /** Returns the directory, or throws a {@link UserError} that names its differences. */
+        private Path requireSame(Path directory) {
+            List<String> found = differences.apply(directory);
+            if (!found.isEmpty()) {
+                throw differs(kind, directory, found);
+            }
+            return directory;
         }
 
         private Optional<Path> find(String name) {
@@ -68,16 +72,18 @@ final class ResumeOption {
         }
 
         private Path named(String name) {
-            Path directory = find(name)
+            return requireSame(find(name)
                     .orElseThrow(() -> UserError.badValue(
                             "--resume",
                             "\"" + name + "\", which is no " + kind + " in the archive",
-                            "one that glomers list shows, or --resume alone for the newest"));
-            if (!differences.apply(directory).isEmpty()) {
-                throw differs(directory);
-            }
-            return directory;
+                            "one that glomers list shows, or --resume alone for the newest")));
         }
+    }
+
+    static UserError differs(String kind, Path directory, List<String> differences) {
+        return new UserError("--resume: found " + directory + ", which began with something else\n    "
+                + Identity.lines(differences)
+                + "\n    undo the change, or start a new " + kind + " without --resume");
     }
 
     boolean isGiven() {
@@ -121,7 +127,10 @@ final class ResumeOption {
                                             ? "\n    to add repeats to a finished one: glomers run --resume "
                                                     + candidates.experiment() + "/RUN-ID --repeats N"
                                             : ""))
-                    : candidates.differs(unfinished.get(0));
+                    : differs(
+                            candidates.kind(),
+                            unfinished.get(0),
+                            candidates.differences().apply(unfinished.get(0)));
         }
         return same;
     }

@@ -7,16 +7,15 @@ import dev.glomers.bench.process.os.DryRun;
 import dev.glomers.bench.session.output.StoreDetail;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.Archive;
-import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunWriter;
 import dev.glomers.runner.cli.archive.ReportCommand;
 import dev.glomers.runner.cli.common.ArchiveCommand;
 import dev.glomers.runner.cli.common.CommandErrors;
-import dev.glomers.runner.cli.common.ConfirmOption;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.ProcessArguments;
+import dev.glomers.runner.cli.common.RecordedCommand;
 import dev.glomers.runner.cli.common.ShutdownGuard;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.machine.EngineChoice;
@@ -45,6 +44,7 @@ import dev.glomers.runner.run.ChallengeRaces;
 import dev.glomers.runner.run.CpuShare;
 import dev.glomers.runner.run.ExperimentRun;
 import dev.glomers.runner.run.LastResults;
+import dev.glomers.runner.run.NodeBuilds;
 import dev.glomers.runner.run.RunEvent;
 import dev.glomers.runner.run.RunLog;
 import dev.glomers.runner.run.RunOptions;
@@ -68,6 +68,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 /** {@link RunFlags} has the options that change how cells run. */
@@ -87,6 +88,12 @@ import picocli.CommandLine.Option;
                 glomers run --resume my-experiment/RUN-ID --repeats 10
                 """)
 public final class RunCommand extends ArchiveCommand {
+    private static final Set<String> FLAGS_OF_RESUMING = Set.of("--resume", "--repeats", "--results");
+
+    /** These change no result, so a run that goes on with its recorded command line may have others. */
+    private static final Set<String> FLAGS_OF_SESSION =
+            Set.of("--jobs", "--retries", "--verbose", "--progress", "--no-shrink");
+
     @Mixin
     private ExperimentArgument experimentArgument = new ExperimentArgument();
 
@@ -206,9 +213,26 @@ public final class RunCommand extends ArchiveCommand {
         if (!experimentArgument.isGiven()
                 && !extension.isGiven()
                 && resume.name().isPresent()) {
-            return RecordedRun.resume(archive.run(resume.name().get()), fewestRepeats, this);
+            return resumeRecorded(archive.run(resume.name().get()), fewestRepeats);
         }
         return isDryRun ? DryRun.during(this::planAndRun) : planAndRun();
+    }
+
+    /** {@code glomers run --resume RUN} without an experiment. */
+    private ExitCode resumeRecorded(Path directory, int fewestRepeats) {
+        for (OptionSpec flag : spec().commandLine().getParseResult().matchedOptions()) {
+            if (!FLAGS_OF_RESUMING.contains(flag.longestName()) && !FLAGS_OF_SESSION.contains(flag.longestName())) {
+                throw new UserError(
+                        flag.longestName() + ": found no EXPERIMENT, so the run continues with its own flags"
+                                + "\n    remove this flag, or add --resume to the run's whole command line");
+            }
+        }
+        RecordedCommand recorded = new RecordedCommand(Archive.read(directory));
+        recorded.obstacle().ifPresent(why -> {
+            throw new UserError("--resume: found " + directory + ", whose command line can't be repeated\n    " + why
+                    + "\n    name the experiment and its flags too");
+        });
+        return recorded.execute(this, fewestRepeats, options(FLAGS_OF_RESUMING), out(), err());
     }
 
     private void continueAfterFailedBuild(String message) {
@@ -276,12 +300,37 @@ public final class RunCommand extends ArchiveCommand {
             RunManifest manifest = faults.recordedIn(planned.manifest(archive.open()));
             RunOptions ofRun =
                     options.withRaceTests(raceTested).withFailFast(options.isFailFast() && !extension.isGiven());
-            RunWriter writer = begin(manifest, cells, chosen.engine(), ofRun);
-            nodes.archiveIn(writer);
-            if (!extension.isGiven()) {
-                StoredSecrets.rawCopy(experiment.source(), experiment.file()).ifPresent(writer::writeRawExperiment);
+            try (NodeBuilds builds = new NodeBuilds(testsDirectory(), this::announceBuild)) {
+                Continuation.Opened opened = open(planned, manifest, ofRun, builds);
+                nodes.archiveIn(opened.writer());
+                if (!extension.isGiven()) {
+                    StoredSecrets.rawCopy(experiment.source(), experiment.file())
+                            .ifPresent(opened.writer()::writeRawExperiment);
+                }
+                return shards.exitCode(run(opened.cells(), chosen.engine(), opened.writer(), ofRun));
             }
-            return shards.exitCode(run(cells, chosen.engine(), writer, ofRun));
+        }
+    }
+
+    /** Continues an archived run, or starts a new one. The builds are for the check of an archived one. */
+    private Continuation.Opened open(NewRun planned, RunManifest manifest, RunOptions options, NodeBuilds builds) {
+        Continuation continuation = new Continuation(planned, manifest, options, builds);
+        RunChoice choice = new RunChoice(archive.open(), manifest, continuation);
+        Optional<Path> archived;
+        if (extension.isGiven()) {
+            archived = Optional.of(choice.of(extension));
+        } else {
+            archived = isFresh || resume.isGiven() ? choice.of(resume, repeats != null) : choice.offered(this);
+        }
+        return archived.map(run -> continuation.open(run, terminal()))
+                .orElseGet(() ->
+                        new Continuation.Opened(planned.start(archive.open(), manifest, options), planned.cells()));
+    }
+
+    /** A build that fails makes its node differ from the recorded one, or gives its tests that status. */
+    private void announceBuild(RunEvent event) {
+        if (event instanceof RunEvent.BuildBegan began) {
+            terminal().text("Building " + began.node() + ": " + began.build());
         }
     }
 
@@ -473,82 +522,5 @@ public final class RunCommand extends ArchiveCommand {
         screen.printNextStep();
         ExitCode exitCode = ExitCode.of(run);
         return isStopped && exitCode != ExitCode.ENGINE_FAILED ? ExitCode.MISSED : exitCode;
-    }
-
-    private RunWriter begin(RunManifest planned, List<Cell> cells, Engine engine, RunOptions options) {
-        if (extension.isGiven()) {
-            GrowingRun run = new GrowingRun(extension.directory());
-            return extension.isForComparison()
-                    ? run.open(planned, extension.named(cells), engine, options)
-                    : addRepeats(run, planned, cells, engine, options);
-        }
-        Archive target = archive.open();
-        ResumeOption.Candidates candidates = new ResumeOption.Candidates(
-                "run",
-                planned.experiment(),
-                target.runsOf(planned.experiment()),
-                target::run,
-                directory -> Archive.isUnfinished(directory, Archive.manifest(directory)),
-                directory -> Archive.manifest(directory).differencesWithPlan(planned));
-        Optional<GrowingRun> growing = resume.meant(candidates)
-                .map(GrowingRun::new)
-                .filter(run -> repeats != null
-                        && IfReadable.get(() -> run.lacksOnlyRepeatsOf(planned)).orElse(false));
-        if (growing.isPresent()) {
-            return addRepeats(growing.get(), planned, cells, engine, options);
-        }
-        Optional<Path> unfinished = isFresh || resume.isGiven() ? resume.choose(candidates) : offered(candidates);
-        if (unfinished.isEmpty()) {
-            return target.startRun(planned);
-        }
-        return announceResumed(
-                RunWriter.resume(unfinished.get(), new RunManifest.Resumption(planned.start(), planned.argv())));
-    }
-
-    private RunWriter addRepeats(
-            GrowingRun run, RunManifest planned, List<Cell> cells, Engine engine, RunOptions options) {
-        List<Cell> samples = run.samplesAmong(cells, engine);
-        if (!samples.isEmpty()) {
-            terminal().text("Replaying " + Plural.of(samples.size(), "test") + ", to check that no node has changed.");
-        }
-        try {
-            return announceResumed(run.open(planned, samples, engine, options));
-        } catch (UserError e) {
-            throw new UserError("--resume: found that " + run.directory() + " can't continue\n    " + e.getMessage()
-                    + "\n    undo the change, or start a new run without --resume");
-        }
-    }
-
-    private RunWriter announceResumed(RunWriter writer) {
-        RunManifest planned = writer.manifest();
-        long there = planned.plan().stream()
-                .filter(cell -> writer.isWritten(cell.id()))
-                .count();
-        int all = planned.plan().size();
-        terminal().text("Resuming " + writer.directory() + ": " + there + " of " + all + " tests are finished");
-        return writer;
-    }
-
-    /**
-     * Asks whether to resume the newest run with the same plan, if it is unfinished. Older ones don't matter any more.
-     */
-    private Optional<Path> offered(ResumeOption.Candidates candidates) {
-        Optional<Path> newest = candidates.newestFirst().stream()
-                .filter(directory -> candidates.isSame(directory) && !Archive.isBeingWritten(directory))
-                .findFirst()
-                .filter(candidates.isUnfinished());
-        if (newest.isEmpty()) {
-            return newest;
-        }
-        Path directory = newest.get();
-        RunManifest manifest = Archive.manifest(directory);
-        String state = directory + " is unfinished: " + Archive.cellsLeft(directory, manifest) + " of "
-                + manifest.plan().size() + " tests are left";
-        if (terminal().isInteractive()) {
-            return newest.filter(it ->
-                    ConfirmOption.isNotDenied(state + ". Resume it?", terminal().out()));
-        }
-        printAside(state + "; --resume resumes it");
-        return Optional.empty();
     }
 }

@@ -1,17 +1,19 @@
 package dev.glomers.runner.cli.run;
 
 import dev.glomers.bench.input.StoredSecrets;
+import dev.glomers.bench.support.WorkingDirectory;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.RunInputs;
 import dev.glomers.runner.archive.RunManifest;
-import dev.glomers.runner.cli.common.ExtensionFlags;
 import dev.glomers.runner.cli.common.Home;
+import dev.glomers.runner.cli.common.RecordedCommand;
 import dev.glomers.runner.cli.selection.ExperimentArgument;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.ExperimentReader;
 import dev.glomers.runner.experiment.FurtherRepeats;
 import dev.glomers.runner.experiment.NodeInGit;
+import dev.glomers.runner.run.Provenance;
 import dev.glomers.runner.support.UserError;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,20 +24,23 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/**
- * Makes {@code glomers run} add repeats to an archived run, instead of starting a new one. {@code compare --add-seeds}
- * and {@link RecordedRun} repeat the run's command line with these options, in the run's working directory.
- */
+/** The hidden flags of a {@link RecordedCommand}, with which {@code glomers run} continues an archived run. */
 final class RunExtension {
-    @Option(names = ExtensionFlags.RUN, hidden = true)
     private @Nullable Path directory;
 
-    @Option(names = ExtensionFlags.REPEATS, hidden = true)
+    @Option(names = RecordedCommand.REPEATS, hidden = true)
     private int repeats;
 
     /** One cell of each group that is to grow; none for all groups. */
-    @Option(names = ExtensionFlags.CELL, hidden = true)
+    @Option(names = RecordedCommand.CELL, hidden = true)
     private List<String> ids = new ArrayList<>();
+
+    /** This flag comes first, so that it applies to the paths of all others. */
+    @Option(names = RecordedCommand.RUN, hidden = true)
+    void setDirectory(Path run) {
+        directory = run;
+        WorkingDirectory.set(RecordedCommand.directoryOf(Archive.manifest(run)));
+    }
 
     boolean isGiven() {
         return directory != null;
@@ -77,16 +82,15 @@ final class RunExtension {
                 .map(cell -> further.find(cell)
                         .orElseThrow(() -> new UserError("its experiment no longer has the test " + cell.id())))
                 .toList();
-        return further.fill(planned, isForComparison() ? named(planned) : planned, repeats);
-    }
-
-    List<Cell> named(List<Cell> cells) {
-        return cells.stream().filter(cell -> ids.contains(cell.id())).toList();
+        List<Cell> growing = planned.stream()
+                .filter(cell -> !isForComparison() || ids.contains(cell.id()))
+                .toList();
+        return further.fill(planned, growing, repeats);
     }
 
     /** The commit that {@code --revision} meant then. A name such as HEAD may have moved since. */
     Optional<String> commitOf(NodeInGit node) {
         return Optional.ofNullable(directory)
-                .map(run -> Archive.manifest(run).provenance().get(GrowingRun.fact(node.setup()) + "-commit"));
+                .map(run -> Archive.manifest(run).provenance().get(Provenance.commitFact(node.setup())));
     }
 }

@@ -160,7 +160,7 @@ final class WatchLoop {
         List<Cell> cells = planned.cells().stream()
                 .sorted(Comparator.comparing(cell -> !failed.contains(cell.id())))
                 .toList();
-        RunWriter writer = archive.startRun(manifest);
+        RunWriter writer = planned.start(archive, manifest, new RunOptions());
         try {
             screen.testing(planned, writer.directory());
             ExperimentRun run = new ExperimentRun(

@@ -2,6 +2,7 @@ package dev.glomers.runner.cli.selection;
 
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.support.ShellWords;
+import dev.glomers.bench.support.WorkingDirectory;
 import dev.glomers.runner.archive.ProgramFates;
 import dev.glomers.runner.experiment.NodeSetup;
 import dev.glomers.runner.experiment.NodeSpec;
@@ -26,7 +27,7 @@ final class KeptChoice {
             cases:
             """.formatted(ProgramFates.EXPERIMENT);
 
-    private final Path here = Path.of("").toAbsolutePath();
+    private final Path here = WorkingDirectory.get();
     private final String build;
     private final Map<NodeSpec.Command, Set<Challenge>> challenges = new LinkedHashMap<>();
 

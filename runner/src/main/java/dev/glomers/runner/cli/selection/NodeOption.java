@@ -4,6 +4,7 @@ import static dev.glomers.runner.cli.selection.NodeText.error;
 
 import dev.glomers.bench.cli.common.HelpHeading;
 import dev.glomers.bench.support.ShellWords;
+import dev.glomers.bench.support.WorkingDirectory;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.ProgramFates;
 import dev.glomers.runner.experiment.Cell;
@@ -69,6 +70,9 @@ public final class NodeOption {
 
     /** Absent if the working tree must stay as it is. The cells then describe their builds. */
     private @Nullable NodeBuilds builds;
+
+    /** Whether the tests of the experiment have different variables. */
+    private boolean choosesVariables;
 
     public NodeOption() {}
 
@@ -138,7 +142,9 @@ public final class NodeOption {
      * @param out takes lines about what is found in a directory
      */
     public ChosenNodes choose(Experiment experiment, CellSelection selection, Consumer<String> out) {
+        choosesVariables = experiment.cells().stream().anyMatch(Cell::choosesVariables);
         if (nodes.isEmpty()) {
+            warnOfBuildWithoutVariables(experiment.cells(), out);
             return new ChosenNodes(new OwnNodes(experiment, List.of()), new ProgramFates(List.of()), Optional.empty());
         }
         List<Given> given = given(experiment);
@@ -169,10 +175,25 @@ public final class NodeOption {
         OwnNodes own = OwnNodes.in(
                 experiment.with(experiment.name(), question, cells),
                 cell -> found.byCell().getOrDefault(cell.id(), List.of()));
+        warnOfBuildWithoutVariables(own.experiment().cells(), out);
         return new ChosenNodes(
                 own,
                 new ProgramFates(found.fates()),
                 found.kept().text().filter(text -> !found.fates().isEmpty()));
+    }
+
+    /** Only a node that {@link #isBuiltLater} gets a build for each test. */
+    private void warnOfBuildWithoutVariables(List<Cell> cells, Consumer<String> out) {
+        boolean lacksVariables = cells.stream()
+                .filter(Cell::choosesVariables)
+                .anyMatch(cell -> cell.setup()
+                        .flatMap(NodeSetup::build)
+                        .filter(own -> own.script().equals(build))
+                        .isEmpty());
+        if (builds != null && !build.isEmpty() && lacksVariables) {
+            out.accept("Warning: --build runs once, without the variables that the experiment varies. If it reads them,"
+                    + " write it as build: below the experiment's node.");
+        }
     }
 
     /** What the flags have given so far. The nodes are listed by the ids of their cells. */
@@ -216,9 +237,7 @@ public final class NodeOption {
                 programs.forEach(program -> found.kept().add(named.running(program), List.of(Challenges.of(cell))));
             }
         }
-        found.fates()
-                .addAll(choice.fates(
-                        "", nodes.size() == 1 ? choice.directory() : Path.of("").toAbsolutePath()));
+        found.fates().addAll(choice.fates("", nodes.size() == 1 ? choice.directory() : WorkingDirectory.get()));
     }
 
     /** The programs of a directory, or of a project that is built now. Empty for any other node. */
@@ -246,16 +265,21 @@ public final class NodeOption {
         return build.isEmpty() ? NodeSetup.NodeBuild.AUTO : build;
     }
 
+    /** Whether the cells describe the build. They must if it gets the variables of each test. */
     private boolean isBuiltLater(Path path) {
         boolean needsScript = !build.isEmpty() && (Jar.isAt(path) || !Files.exists(path));
-        return builds == null && (needsScript || !Projects.at(path).isEmpty());
+        boolean isProject = !Projects.at(path).isEmpty();
+        if (choosesVariables && (isProject || (!build.isEmpty() && path.startsWith(WorkingDirectory.get())))) {
+            return true;
+        }
+        return builds == null && (needsScript || isProject);
     }
 
     /** The command of an executable or a jar, or one that describes the build that it still needs. */
     private NodeSpec.Command runnable(String text, NodeSpec.Command named) {
         Path path = named.executable();
         if (isBuiltLater(path)) {
-            Path here = Path.of("").toAbsolutePath();
+            Path here = WorkingDirectory.get();
             Path own = Files.isDirectory(path)
                     ? path
                     : Projects.at(path).stream().map(Project::root).findFirst().orElse(path.resolveSibling(""));

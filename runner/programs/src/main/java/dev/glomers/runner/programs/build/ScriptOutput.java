@@ -1,70 +1,60 @@
 package dev.glomers.runner.programs.build;
 
+import dev.glomers.bench.input.ProjectRoot;
 import dev.glomers.bench.process.os.TemporaryDirectory;
-import dev.glomers.bench.process.program.ProgramFile;
-import dev.glomers.runner.programs.jvm.Jar;
+import dev.glomers.bench.process.volume.GlomersFiles;
 import dev.glomers.runner.programs.project.Project;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.apache.commons.codec.digest.DigestUtils;
-import org.apache.commons.codec.digest.MessageDigestAlgorithms;
 
 /** Keeps apart what the users' own build scripts make. Unlike a project's tool, a script writes wherever it likes. */
 public final class ScriptOutput {
+    /** A directory with more entries, such as /tmp, is no project. */
+    private static final int MAX_LINKS = 200;
+
     private ScriptOutput() {}
 
     /**
-     * The digests of the files of a command. A directory stands for its files, and a script also for those of its language
-     * beside it, which it may import.
-     */
-    public static SortedMap<Path, String> digests(Collection<Path> named) throws IOException {
-        SortedMap<Path, String> digests = new TreeMap<>();
-        for (Path path : named) {
-            for (Path file : filesOf(path)) {
-                digests.put(file, new DigestUtils(MessageDigestAlgorithms.SHA_256).digestAsHex(file));
-            }
-        }
-        return digests;
-    }
-
-    private static List<Path> filesOf(Path path) throws IOException {
-        if (!Files.isReadable(path)) {
-            return List.of();
-        }
-        Optional<String> language = new ProgramFile(path).usualFirstLine();
-        if (language.isEmpty()) {
-            return Jar.filesBelow(path);
-        }
-        try (Stream<Path> siblings = Files.list(path.resolveSibling(""))) {
-            return siblings.filter(Files::isRegularFile)
-                    .filter(file -> new ProgramFile(file).usualFirstLine().equals(language))
-                    .toList();
-        }
-    }
-
-    /**
-     * Copies the directory as the build has left it into the build's own directory, and returns the copy.
+     * Says which entries of a node's directory are no part of the node.
      *
      * @param run a directory that is left out, together with the archive around it
      */
-    public static Path keep(BuildRequest build, Path run) throws IOException {
+    public static Predicate<Path> leftOut(Path run) {
+        // The user may have sent our own output into a file there.
+        List<Path> screens = Stream.of("/dev/stdout", "/dev/stderr")
+                .map(name -> ProjectRoot.withoutLinks(Path.of(name)))
+                .toList();
+        return path -> path.endsWith(Project.PROGRAMS)
+                || screens.contains(path)
+                || path.endsWith(".git")
+                || run.startsWith(path)
+                || (Files.isDirectory(path) && GlomersFiles.areIn(path));
+    }
+
+    /**
+     * Copies the directory as the build has left it into the build's own directory, and returns the copy. Links beside
+     * the copy keep paths such as {@code ../lib} working.
+     */
+    public static Path keep(BuildRequest build, Predicate<Path> isLeftOut) throws IOException {
         Path folder = build.folder();
-        Path copy = build.settings().directoryIn(folder).resolve("copy");
-        TemporaryDirectory.delete(copy);
-        Files.createDirectories(copy);
+        Path parent = build.settings().directoryIn(folder).resolve("copy");
+        TemporaryDirectory.delete(parent);
+        Path copy = Files.createDirectories(parent.resolve(Objects.toString(folder.getFileName(), "root")));
         Files.writeString(folder.resolve(Project.PROGRAMS).resolve(".gitignore"), "*\n");
-        copyContent(
-                folder, copy, path -> path.endsWith(Project.PROGRAMS) || path.endsWith(".git") || run.startsWith(path));
+        copyContent(folder, copy, isLeftOut);
+        String[] siblings = folder.resolveSibling("").toFile().list();
+        for (String name : siblings == null || siblings.length > MAX_LINKS ? new String[0] : siblings) {
+            if (!copy.endsWith(name)) {
+                Files.createSymbolicLink(parent.resolve(name), folder.resolveSibling(name));
+            }
+        }
         return copy;
     }
 

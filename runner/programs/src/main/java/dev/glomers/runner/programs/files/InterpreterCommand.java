@@ -60,6 +60,10 @@ public record InterpreterCommand(List<String> words, Optional<Path> directory) {
         return INTERPRETER.matcher(name).matches();
     }
 
+    public static boolean isPython(String program) {
+        return PYTHON.matcher(name(program)).matches();
+    }
+
     private static String name(String word) {
         return word.substring(word.lastIndexOf('/') + 1);
     }

@@ -199,15 +199,6 @@ final class ProjectsTest {
         assertEquals(Optional.empty(), forContainer.whyForeign(new Product("linux", false)));
     }
 
-    @ParameterizedTest
-    @CsvSource({"GOFLAGS, true", "IN_SCRIPT, true", "IN_MAKEFILE, true", "COMPILED_IN, true", "AT_RUNTIME, false"})
-    void onlyAVariableThatABuildReadsNeedsAnotherBuild(String variable, boolean isRead) throws IOException {
-        samples.write("Makefile", "cc -DN=$(IN_MAKEFILE)");
-        samples.write("src/main.rs", "env!(\"COMPILED_IN\"); env::var(\"AT_RUNTIME\");");
-
-        assertEquals(isRead, BuildVariables.isRead(variable, "make $IN_SCRIPT", folder));
-    }
-
     @Test
     void aGradleModuleWithoutAPlainJarRunsItsClassesWithItsOptions() throws Exception {
         samples.write("build.gradle", "");

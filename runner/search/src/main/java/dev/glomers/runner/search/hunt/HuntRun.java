@@ -15,6 +15,7 @@ import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.InjectionFile;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.run.RunIdentities;
 import dev.glomers.runner.run.TestPool;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -159,6 +160,11 @@ public final class HuntRun {
         Map<String, Cell> byId = new LinkedHashMap<>();
         cells.stream().map(Cell::withoutRepetition).forEach(cell -> byId.putIfAbsent(cell.id(), cell));
         return List.copyOf(byId.values());
+    }
+
+    /** See {@link TestPool#recordIn}. */
+    public void recordIn(RunIdentities identities) {
+        pool.recordIn(identities);
     }
 
     /**

@@ -3,10 +3,13 @@ package dev.glomers.runner.search.tune;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.engine.Attempt;
 import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.run.CellTask;
 import dev.glomers.runner.run.Grading;
+import dev.glomers.runner.run.NodeBuilds;
 import dev.glomers.runner.run.TestPool;
 import dev.glomers.runner.run.Timing;
+import dev.glomers.runner.support.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,13 +24,23 @@ import java.util.concurrent.Callable;
  */
 record Measurement(boolean isMet, SortedMap<String, Double> metrics) {
     /**
-     * Runs each cell once, and returns the measurements in the same order.
+     * Builds the nodes, runs each cell once, and returns the measurements in the same order.
      *
      * @param ended is called after each test, by several threads
      */
     static List<Measurement> ofAll(List<Cell> cells, TestPool pool, Runnable ended) throws InterruptedException {
+        try (NodeBuilds builds = pool.newBuilds()) {
+            return ofBuilt(builds.readyFor(pool.engine(), cells, fates -> {}), pool, ended);
+        }
+    }
+
+    private static List<Measurement> ofBuilt(List<Cell> cells, TestPool pool, Runnable ended)
+            throws InterruptedException {
         List<Callable<Measurement>> tests = new ArrayList<>();
         for (Cell cell : cells) {
+            if (cell.node() instanceof NodeSpec.Missing missing) {
+                throw new UserError(missing.why());
+            }
             tests.add(() -> pool.inDirectory(directory -> {
                 try {
                     return of(cell, pool, directory);

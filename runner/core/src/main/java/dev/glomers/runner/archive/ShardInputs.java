@@ -1,0 +1,58 @@
+package dev.glomers.runner.archive;
+
+import dev.glomers.bench.input.PlanFacts;
+import dev.glomers.runner.programs.files.ProgramDirectories;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Collects the identities of the tests of several shards, to find a file or a variable in which two shards differ. Shards
+ * may run on different machines, so the operating system's files and the user's session do not count.
+ */
+final class ShardInputs {
+    /** By the build and the name of each file, its state in the first shard that has used it. */
+    private final Map<String, SortedMap<String, String>> files = new LinkedHashMap<>();
+
+    /** By the command of each node, its variables in the first shard that has run it. */
+    private final Map<String, SortedMap<String, String>> variables = new LinkedHashMap<>();
+
+    /** Adds the tests of a shard, and names what differs from the earlier shards. */
+    List<String> add(Path directory, RunManifest shard) {
+        List<Identity> tests = shard.plan().stream()
+                .flatMap(cell -> Identity.in(Archive.cellFolder(directory, cell.id())).stream())
+                .toList();
+        Set<String> differences = new LinkedHashSet<>();
+        for (Identity test : tests) {
+            Identity earlier = inputs(variables.getOrDefault(command(test), test.inherited()), filesOfBuild(test));
+            differences.addAll(earlier.differences(inputs(test.inherited(), test.files())));
+        }
+        for (Identity test : tests) {
+            variables.putIfAbsent(command(test), test.inherited());
+            test.files().forEach((name, state) -> {
+                if (!ProgramDirectories.isOfSystem(Path.of(name))) {
+                    filesOfBuild(test).putIfAbsent(name, state);
+                }
+            });
+        }
+        return List.copyOf(differences);
+    }
+
+    private SortedMap<String, String> filesOfBuild(Identity test) {
+        return files.computeIfAbsent(test.settings().getOrDefault(Identity.BUILD, ""), first -> new TreeMap<>());
+    }
+
+    private static String command(Identity test) {
+        return test.settings().getOrDefault(PlanFacts.COMMAND, "")
+                + test.settings().getOrDefault(Identity.BUILD, "");
+    }
+
+    private static Identity inputs(SortedMap<String, String> inherited, SortedMap<String, String> files) {
+        return new Identity(new TreeMap<>(), inherited, files, List.of());
+    }
+}

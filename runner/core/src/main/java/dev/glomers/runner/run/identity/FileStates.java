@@ -1,0 +1,86 @@
+package dev.glomers.runner.run.identity;
+
+import dev.glomers.bench.process.cache.UsedFiles;
+import dev.glomers.bench.support.Digest;
+import dev.glomers.runner.archive.Identity;
+import dev.glomers.runner.programs.files.ContentDigest;
+import dev.glomers.runner.programs.project.Project;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Describes what a node would find at a path. Times do not count, so a file that is built again keeps its state. */
+final class FileStates {
+    /** As the last name of a path, this stands for the names of all entries of the directory. */
+    static final String ALL_ENTRIES = "*";
+
+    /** The same for only the entries that Python could import. */
+    static final String PYTHON_MODULES = "*.py";
+
+    private static final List<String> MODULE_ENDINGS = List.of(".py", ".pyc", ".so");
+    private static final int MAX_NAMED_ENTRIES = 50;
+
+    /** The digests by the status of their files, so that a run reads each version once. */
+    private final Map<String, String> digests = new ConcurrentHashMap<>();
+
+    String of(Path path) {
+        try {
+            if (path.endsWith(ALL_ENTRIES) || path.endsWith(PYTHON_MODULES)) {
+                return listing(
+                        path.resolveSibling(""), path.endsWith(ALL_ENTRIES) ? any -> true : FileStates::isModule);
+            }
+            return (Files.isSymbolicLink(path) ? "link to " + Files.readSymbolicLink(path) + ", " : "") + target(path);
+        } catch (IOException e) {
+            return "unreadable";
+        }
+    }
+
+    private String target(Path path) throws IOException {
+        if (!Files.exists(path)) {
+            return Identity.MISSING;
+        }
+        if (!Files.isRegularFile(path)) {
+            return Files.isDirectory(path) ? "directory" : "special file";
+        }
+        String status = ContentDigest.statusOf(path);
+        String digest = digests.get(status);
+        if (digest == null) {
+            digest = ContentDigest.of(path) + (Files.isExecutable(path) ? ", executable" : "");
+            digests.put(status, digest);
+        }
+        return digest;
+    }
+
+    private static String listing(Path directory, Predicate<Path> counts) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return Identity.MISSING;
+        }
+        try (Stream<Path> entries = Files.list(directory)) {
+            List<String> names = entries.filter(
+                            entry -> !entry.endsWith(UsedFiles.DERIVED) && !entry.endsWith(Project.PROGRAMS))
+                    .filter(counts)
+                    .map(entry -> entry.getFileName() + "/")
+                    .sorted()
+                    .toList();
+            String all = String.join("", names);
+            return names.size() > MAX_NAMED_ENTRIES ? Digest.of(all) : Identity.ENTRIES + all;
+        }
+    }
+
+    private static boolean isModule(Path entry) {
+        if (hasModuleEnding(entry.toString())) {
+            return true;
+        }
+        String[] children = entry.toFile().list();
+        return children != null && Stream.of(children).anyMatch(FileStates::hasModuleEnding);
+    }
+
+    private static boolean hasModuleEnding(String name) {
+        return MODULE_ENDINGS.stream().anyMatch(name::endsWith);
+    }
+}

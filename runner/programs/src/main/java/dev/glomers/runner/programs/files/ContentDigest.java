@@ -1,0 +1,54 @@
+package dev.glomers.runner.programs.files;
+
+import dev.glomers.bench.support.Digest;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
+
+/**
+ * Tells the contents of regular files apart. A node in Java uses 170 MB of them, for which SHA-256 would take a tenth of a
+ * test's time. Two different CRCs miss one accidental change in 2^64, and nobody gains from forging one.
+ */
+public final class ContentDigest {
+    private static final int BUFFER_BYTES = 1 << 16;
+
+    private ContentDigest() {}
+
+    /** A text that changes whenever the file is written. No program can set back its time of change. */
+    public static String statusOf(Path file) throws IOException {
+        return new TreeMap<>(Files.readAttributes(file, "unix:dev,ino,size,lastModifiedTime,ctime")).toString();
+    }
+
+    /** The times in a jar do not count, since each build writes others. */
+    public static String of(Path file) throws IOException {
+        if (file.toString().endsWith(".jar")) {
+            try (ZipFile jar = new ZipFile(file.toFile())) {
+                return Digest.of(jar.stream()
+                        .map(entry -> entry.getName() + " " + entry.getSize() + " " + entry.getCrc())
+                        .sorted()
+                        .collect(Collectors.joining("\n")));
+            } catch (ZipException e) {
+                // Then it counts like any other file.
+            }
+        }
+        CRC32 first = new CRC32();
+        CRC32C second = new CRC32C();
+        byte[] buffer = new byte[BUFFER_BYTES];
+        long size = 0;
+        try (InputStream in = Files.newInputStream(file)) {
+            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+                first.update(buffer, 0, count);
+                second.update(buffer, 0, count);
+                size += count;
+            }
+        }
+        return Digest.of(size + " " + first.getValue() + " " + second.getValue());
+    }
+}
