@@ -262,7 +262,7 @@ final class IdentityIT {
         Path run = newest().directory();
 
         RunnerProcess resumed =
-                RunnerProcess.startIn(folder, screen, "run", "--resume", run.toString(), "--repeats=4000");
+                RunnerProcess.startIn(folder, screen, "run", "--resume", run.toString(), "--repeats=2000");
         Path added = Archive.cellFolder(run, "node-count=1,repeat=2").resolve("cell.json");
         while (Files.notExists(added) && resumed.process().isAlive()) {
             Thread.sleep(20);

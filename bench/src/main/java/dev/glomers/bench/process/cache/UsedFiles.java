@@ -46,11 +46,7 @@ public final class UsedFiles {
 
     private static final String SEPARATOR = "\0";
 
-    /** A node finds the host's temporary directories under other names. */
-    private static final Map<String, String> HOST_VIEWS =
-            new TreeMap<>(Map.of("/run/.host-tmp/", "/tmp/", "/run/.host-var-tmp/", "/var/tmp/"));
-
-    /** The tracer has made the other files with these names. */
+    /** The tracer has made the paths of a node that begin with this text. */
     private static final String OF_TRACER = "/run/.";
 
     private final SortedMap<Path, Use> uses = new TreeMap<>();
@@ -81,13 +77,11 @@ public final class UsedFiles {
         }
     }
 
+    /** A node finds the host's temporary directories under other names. */
     private static String withHostName(String path) {
-        for (Map.Entry<String, String> view : HOST_VIEWS.entrySet()) {
-            if (path.startsWith(view.getKey())) {
-                return view.getValue() + path.substring(view.getKey().length());
-            }
-        }
-        return path;
+        return path.startsWith(OF_TRACER)
+                ? path.replaceFirst("^/run/[.]host-tmp/", "/tmp/").replaceFirst("^/run/[.]host-var-tmp/", "/var/tmp/")
+                : path;
     }
 
     public void add(Path path, Use use) {

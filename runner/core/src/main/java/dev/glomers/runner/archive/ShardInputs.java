@@ -1,5 +1,6 @@
 package dev.glomers.runner.archive;
 
+import dev.glomers.runner.support.SystemFiles;
 import dev.glomers.bench.input.PlanFacts;
 import dev.glomers.runner.programs.files.ProgramDirectories;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ final class ShardInputs {
         for (Identity test : tests) {
             variables.putIfAbsent(command(test), test.inherited());
             test.files().forEach((name, state) -> {
-                if (!ProgramDirectories.isOfSystem(Path.of(name))) {
+                if (!SystemFiles.include(Path.of(name))) {
                     filesOfBuild(test).putIfAbsent(name, state);
                 }
             });

@@ -1,5 +1,6 @@
 package dev.glomers.runner.engine;
 
+import dev.glomers.runner.support.SystemFiles;
 import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 
@@ -137,7 +138,7 @@ record ContainerLaunch(Launch.AsProcess process) {
         boolean isOfImage = !program.isAbsolute()
                 || java().isPresent()
                 || interpreter().isPresent()
-                || (ProgramDirectories.isOfSystem(program)
+                || (SystemFiles.include(program)
                         && process.directory()
                                 .filter(own -> !program.startsWith(own) || ProgramDirectories.isOne(own))
                                 .isPresent());
@@ -147,7 +148,7 @@ record ContainerLaunch(Launch.AsProcess process) {
         return Optional.of(program)
                 .filter(Files::isSymbolicLink)
                 .flatMap(link -> IfReadable.get(link::toRealPath))
-                .filter(target -> !ProgramDirectories.isOfSystem(target))
+                .filter(target -> !SystemFiles.include(target))
                 .or(() -> Optional.of(program));
     }
 
@@ -172,7 +173,7 @@ record ContainerLaunch(Launch.AsProcess process) {
         boolean isPath = word.startsWith("/")
                 || (word.contains("/") && process.directory().isPresent());
         return CommandReader.path(base(), word)
-                .filter(path -> isPath && !ProgramDirectories.isOfSystem(path))
+                .filter(path -> isPath && !SystemFiles.include(path))
                 .filter(path -> Files.isRegularFile(path) || hasInputs(path));
     }
 

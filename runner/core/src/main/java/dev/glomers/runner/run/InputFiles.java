@@ -1,5 +1,6 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.runner.support.SystemFiles;
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.archive.RunInputs;
@@ -54,7 +55,7 @@ public record InputFiles(Path bundled, Optional<Path> checkoutJar, boolean isInC
             }
         }
         // A container has programs and libraries of its own.
-        paths.removeIf(ProgramDirectories::isOfSystem);
+        paths.removeIf(SystemFiles::include);
         // A mounted node must be the very file that the experiment names.
         boolean isFromImage = isAsShipped && nodes.keySet().stream().noneMatch(node -> node.startsWith(bundled));
         if (isFromImage) {

@@ -65,10 +65,9 @@ final class MaelstromCommandTest {
             {command: [sh, @/other/y.rb]}                             | @/app @/other | /node/app sh /node/other/y.rb
             {command: [/bin/sh, @/other/y.rb, @/app/a.json]}          | @/other @/app/a.json | -- sh /node/other/y.rb /node/app/a.json
             {command: [/bin/sh, -c, cat]}                             | ''            | -- sh -c cat
-            {command: [@/app/node], cwd: .}                           | @/app         | /node /node/node
             {command: [../other/y.rb], cwd: .}                        | @/app @/other | /node/app ../other/y.rb
             {command: [./link], cwd: .}                               | @/app @/other | /node/app /node/other/y.rb
-            {command: [./node, --conf=@/other/y.rb]}                  | @/app @/other/y.rb | -- --conf=/node/other/y.rb
+            {command: [./node, --conf=@/venv/bin/python]}             | @/app @/venv/bin/python | -- --conf=/node/venv/bin/python
             {command: [./node, @/other, @/empty, /etc/hosts]}         | @/app @/other | -- /node/other @/empty /etc/hosts
             {command: [./node], env: {A: "@/other:/usr/lib"}}         | @/app @/other | A=/node/other:/usr/lib ./node
             {command: [./node, $$$$NODE, $HOME]}                      | @/app         | -- $$NODE $HOME

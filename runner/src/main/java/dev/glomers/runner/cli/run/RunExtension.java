@@ -1,5 +1,7 @@
 package dev.glomers.runner.cli.run;
 
+import static dev.glomers.bench.support.Copy.set;
+import static dev.glomers.bench.support.Copy.copy;
 import dev.glomers.bench.input.StoredSecrets;
 import dev.glomers.bench.support.WorkingDirectory;
 import dev.glomers.runner.archive.Archive;
@@ -72,7 +74,9 @@ final class RunExtension {
             throw new UserError(
                     "its experiment no longer works: " + rejected.problems().get(0));
         }
-        return ((ExperimentReader.ReadResult.Accepted) result).experiment();
+        Experiment revealed = ((ExperimentReader.ReadResult.Accepted) result).experiment();
+        // Hiding the values again need not give the very same text.
+        return copy(revealed, set(Experiment::source).to(run.source()));
     }
 
     /** The cells of the run, and the added ones. */
