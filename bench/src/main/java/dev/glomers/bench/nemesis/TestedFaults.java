@@ -10,6 +10,7 @@ import dev.glomers.checkers.text.UnitFormat;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -94,7 +95,8 @@ public final class TestedFaults {
             return missed(fault, new Sentences(" needs more than one node", "test with two nodes or more"), false);
         }
         if (fault == Fault.KILL && work != null && countKills((kill, node) -> true) > 0) {
-            return explainIdleKills(work);
+            VictimWork victims = work;
+            return explainSilentVictim(victims).orElseGet(() -> explainIdleKills(victims));
         }
         if (hadNoChance(fault)) {
             return explainNoChance(fault);
@@ -129,6 +131,25 @@ public final class TestedFaults {
                 fault,
                 Sentences.withHint(cause, "test for longer, at a higher rate, or with nemesis-timing: regular"),
                 true);
+    }
+
+    /** Names a victim that ignored its clients after the restart. Then the node is the likely cause, and not the schedule. */
+    private Optional<Missed> explainSilentVictim(VictimWork work) {
+        for (Op kill : ops) {
+            for (String node :
+                    FaultHits.count(Fault.KILL, kill) > 0 ? FaultHits.nodesHit(Fault.KILL, kill) : List.<String>of()) {
+                long unanswered = work.precedes(kill, node) ? work.unansweredAfterRestart(kill, node, ops) : 0;
+                if (unanswered > 0) {
+                    Sentences why = Sentences.withHint(
+                            "Node " + node + " served no request after its kill and restart: "
+                                    + Plural.of(unanswered, "request")
+                                    + " timed out, and the test ended too early to tell whether it is dead or slow",
+                            "read the log of " + node + ", or test for longer");
+                    return Optional.of(new Missed(Fault.KILL.label(), why, true));
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     private Missed explainIdleKills(VictimWork work) {

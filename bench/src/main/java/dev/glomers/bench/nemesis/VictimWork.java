@@ -1,5 +1,6 @@
 package dev.glomers.bench.nemesis;
 
+import dev.glomers.bench.explain.Timeouts;
 import dev.glomers.checkers.history.ClientAssignment;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
@@ -71,6 +72,20 @@ final class VictimWork {
     /** @param kill the completion of the op */
     boolean precedes(Op kill, String node) {
         return workOf(node).firstEnd < kill.index();
+    }
+
+    /** How many requests to the node began after a restart, and timed out or never ended. */
+    long unansweredAfterRestart(Op kill, String node, List<Op> nemesisOps) {
+        int restart = nemesisOps.stream()
+                .filter(op -> op.index() > kill.index() && NodeResults.isUpAfter(op, node))
+                .mapToInt(Op::index)
+                .findFirst()
+                .orElse(Integer.MAX_VALUE);
+        return history.clientOps()
+                .filter(op -> areNodesKnown && op.type() == OpType.INVOKE && op.index() > restart)
+                .filter(op -> clients.nodeOfProcess(op.process()).equals(node))
+                .filter(op -> history.completion(op).map(Timeouts::timedOut).orElse(true))
+                .count();
     }
 
     /** Work in any later life counts, since a node can be killed again before it has recovered. */

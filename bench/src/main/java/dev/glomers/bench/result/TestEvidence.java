@@ -1,6 +1,7 @@
 package dev.glomers.bench.result;
 
 import dev.glomers.bench.explain.Explanation;
+import dev.glomers.checkers.Checks;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.edn.Edn;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +56,24 @@ public record TestEvidence(List<EvidenceGap> gaps, List<String> muted, boolean a
                 activity.muted(),
                 areServers,
                 idle.warning().or(dead::warning).stream().toList());
+    }
+
+    /**
+     * {@link TestResult#areNodesToBlame} of an unknown test, as far as its results show that without the history.
+     *
+     * @param results as {@link #addTo} has made them
+     */
+    public static boolean blamesNodesIn(@Nullable Object results) {
+        if (!(Edn.at(results, BENCH.name(), KEY, "missing") instanceof List<?> missing) || missing.isEmpty()) {
+            return false;
+        }
+        Predicate<EvidenceGap.Kind> has = kind ->
+                missing.stream().anyMatch(gap -> Keyword.of(kind.label()).equals(Edn.at(gap, "kind")));
+        return has.test(EvidenceGap.Kind.MUTED_NODES)
+                || (has.test(EvidenceGap.Kind.NO_RECOVERY)
+                        && List.of().equals(Edn.at(results, BENCH.name(), KEY, "muted")))
+                || Stream.of(Checks.WORKLOAD, Checks.STATS)
+                        .allMatch(part -> Boolean.TRUE.equals(Edn.at(results, part, "valid?")));
     }
 
     /** Adds a gap, which replaces any other of its kind. */

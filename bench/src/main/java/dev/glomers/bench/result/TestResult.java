@@ -143,6 +143,14 @@ public record TestResult(
                         && verdict.filter(MissingEvidence::explains).isPresent());
     }
 
+    /**
+     * Whether the test is unknown because its nodes did not serve: they stayed dead, were muted, or never worked. Any other
+     * unknown test has had bad luck, or was too hard for its checkers.
+     */
+    public boolean areNodesToBlame() {
+        return status() == Status.UNKNOWN && (lastingGap().isPresent() || (has(Kind.MISSING_EVIDENCE) && hasGrounds()));
+    }
+
     /** A gap in the evidence for which faults and load are no excuse, since they had ended by then or cannot cause it. */
     public Optional<EvidenceGap> lastingGap() {
         return evidence.gaps().stream().filter(this::isLasting).max(Comparator.comparing(EvidenceGap::kind));

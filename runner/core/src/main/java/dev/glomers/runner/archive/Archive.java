@@ -88,17 +88,11 @@ public record Archive(Path folder) {
                 .count();
     }
 
-    /** Whether a resumed run repeats a cell although it has a record. */
-    static boolean mustRunAgain(CellRecord cell) {
-        return cell.hasEngineFailed()
-                || !cell.warnings(CellWarning.Kind.UNFINISHED_SEARCH).isEmpty();
-    }
-
     private static boolean isLeft(Path cell) {
         // The report says what is wrong with a damaged file.
         return Files.notExists(cell)
                 || IfReadable.get(() -> readCell(cell))
-                        .filter(Archive::mustRunAgain)
+                        .filter(record -> record.outcome() == Outcome.UNFINISHED)
                         .isPresent();
     }
 
@@ -288,7 +282,7 @@ public record Archive(Path folder) {
 
     /** Reads a cell.json. */
     public static CellRecord readCell(Path file) {
-        return ArchiveJson.read(file, CellRecord.class, FIX);
+        return FormerBlame.addTo(ArchiveJson.read(file, CellRecord.class, FIX), file.resolveSibling("results.edn"));
     }
 
     /** What a cell's page shows besides its record. Empty if the file is missing or can't be read. */

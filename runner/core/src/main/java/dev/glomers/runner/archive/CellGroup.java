@@ -81,10 +81,19 @@ public record CellGroup(List<CellRecord> cells) {
         return cells.size() > 1;
     }
 
-    /** How many of the judged cells passed. Crashes and timeouts are failures. Cells without a record don't count. */
+    /** How many of the judged cells passed. Crashes and timeouts are failures. Undecided and unfinished cells don't count. */
     public PassRate passRate() {
-        List<CellRecord> tried = cells.stream().filter(CellGroup::wasTried).toList();
-        return new PassRate((int) tried.stream().filter(CellGroup::passes).count(), tried.size());
+        List<CellRecord> judged = cells.stream().filter(CellRecord::wasJudged).toList();
+        return new PassRate(
+                (int) judged.stream()
+                        .filter(cell -> cell.outcome() == Outcome.PASSED)
+                        .count(),
+                judged.size());
+    }
+
+    /** The worst outcome of the cells. Unlike a perfect pass rate, a pass means that each of them has passed. */
+    public Outcome outcome() {
+        return Outcome.worst(cells.stream().map(CellRecord::outcome).toList());
     }
 
     /** Without cells that were not judged because the machine was busy; empty if none is left. */
@@ -92,16 +101,6 @@ public record CellGroup(List<CellRecord> cells) {
         List<CellRecord> judged =
                 cells.stream().filter(cell -> cell.grade() != Grade.DISTURBED).toList();
         return judged.isEmpty() ? Optional.empty() : Optional.of(new CellGroup(judged));
-    }
-
-    /** Whether the cell counts in a {@link #passRate}. */
-    public static boolean wasTried(CellRecord cell) {
-        boolean isLost = cell.status() == CellStatus.UNREADABLE && cell.grade() == Grade.NONE;
-        return cell.status().isStarted() && cell.grade() != Grade.DISTURBED && !isLost;
-    }
-
-    public static boolean passes(CellRecord cell) {
-        return cell.grade() == Grade.MET || cell.grade() == Grade.NONE && cell.status() == CellStatus.VALID;
     }
 
     /** The values of the cells that have this metric, valid or not. */

@@ -43,6 +43,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param maelstromVerdict what Maelstrom's results.edn says; null without that file, on the simulator, and in older
  *     archives
  * @param faultEffects what each fault did; empty in older archives
+ * @param areNodesToBlame whether a test is unknown because its nodes did not serve; null for other statuses, and in
+ *     older archives that do not show it
  */
 public record CellRecord(
         String id,
@@ -65,7 +67,8 @@ public record CellRecord(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable VerdictBasis basis,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ReplayRecord replay,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable CellStatus maelstromVerdict,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FaultEffect> faultEffects) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FaultEffect> faultEffects,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean areNodesToBlame) {
     /** Explains the term on screens and pages. */
     public static final String DEFINITION = "A configuration is one combination of the experiment's parameters.";
 
@@ -111,6 +114,47 @@ public record CellRecord(
         return copy(this, set(CellRecord::maelstromVerdict).toNullable(verdict.orElse(null)));
     }
 
+    /** This cell with the reason why it is unknown, if it is. */
+    public CellRecord withBlame(boolean areToBlame) {
+        Boolean stored = status == CellStatus.UNKNOWN ? Boolean.valueOf(areToBlame) : null;
+        return copy(this, set(CellRecord::areNodesToBlame).toNullable(stored));
+    }
+
+    public Outcome outcome() {
+        return isUnfinished()
+                ? Outcome.UNFINISHED
+                : Outcome.of(status, grade, expectations, metrics.keySet(), isInconclusive());
+    }
+
+    /** Whether running the test again can complete it. Nothing completes an import. */
+    private boolean isUnfinished() {
+        return status == CellStatus.NOT_RUN
+                || hasEngineFailed()
+                || (isLost() && !engine.equals(RunManifest.IMPORTED))
+                || warnings.stream().anyMatch(warning -> warning.kind() == CellWarning.Kind.UNFINISHED_SEARCH);
+    }
+
+    private boolean isLost() {
+        return status == CellStatus.UNREADABLE && grade == Grade.NONE;
+    }
+
+    private boolean isInconclusive() {
+        return (status == CellStatus.UNKNOWN && !Boolean.TRUE.equals(areNodesToBlame))
+                || status == CellStatus.NOT_HANDED_IN
+                || isLost()
+                || EvidenceExpectation.isMissedBy(this);
+    }
+
+    /** Whether the test ran, and has passed or failed. Only such tests count in a pass rate. */
+    public boolean wasJudged() {
+        return status.isStarted() && outcome().isDecided();
+    }
+
+    /** Whether the nodes went wrong, even if the experiment expects that. A missed limit does not count. */
+    public boolean showsBrokenNodes() {
+        return wasJudged() && status != CellStatus.VALID && !isInconclusive();
+    }
+
     /** The line that says what a valid verdict rests on; empty without a basis. */
     public String basisInWords() {
         return basis == null ? "" : BasisText.of(basis);
@@ -151,7 +195,8 @@ public record CellRecord(
                 null,
                 null,
                 null,
-                List.of());
+                List.of(),
+                null);
     }
 
     /** The id, with names as the user wrote them. */
@@ -204,6 +249,7 @@ public record CellRecord(
     static void addDefaults(ObjectNode json) {
         json.putIfAbsent("tries", json.numberNode(1));
         json.putIfAbsent("basis", json.nullNode());
+        json.putIfAbsent("areNodesToBlame", json.nullNode());
         json.putIfAbsent("replay", json.nullNode());
         json.putIfAbsent("faultEffects", json.arrayNode());
         json.putIfAbsent("maelstromVerdict", json.nullNode());

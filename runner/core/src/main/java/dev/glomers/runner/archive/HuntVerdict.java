@@ -36,15 +36,6 @@ public final class HuntVerdict {
 
     private final Set<HuntItem> awaitingTests = new LinkedHashSet<>();
 
-    public enum Result {
-        /** Each item that is owed is passed or known. */
-        PASSED,
-        /** The hunt has found a new failure. */
-        FAILED,
-        /** The hunt has found nothing new, but has {@linkplain HuntVerdict#gaps gaps}. */
-        UNDECIDED
-    }
-
     /** @param stop why the hunt has ended; null if it has not */
     HuntVerdict(HuntRecord hunt, @Nullable HuntStop stop) {
         this.hunt = hunt;
@@ -57,11 +48,16 @@ public final class HuntVerdict {
         return items;
     }
 
-    public Result result() {
+    /** A hunt fails with a new failure, and passes if it has no {@link #gaps}. */
+    public Outcome outcome() {
         if (items.stream().anyMatch(item -> item.status() == Status.FAILED)) {
-            return Result.FAILED;
+            return Outcome.FAILED;
         }
-        return gaps().isEmpty() ? Result.PASSED : Result.UNDECIDED;
+        return gaps().isEmpty() ? Outcome.PASSED : isCutShort() ? Outcome.UNFINISHED : Outcome.UNDECIDED;
+    }
+
+    private boolean isCutShort() {
+        return stop == null || stop == HuntStop.INTERRUPTED;
     }
 
     /** The items that are owed and not tested, in the cells without a new failure. */
@@ -162,8 +158,7 @@ public final class HuntVerdict {
                                 .formatted(countWithoutEvidence(), tally.testCount()),
                         "remove the reason why they had none");
             }
-            boolean isCutShort = stop == null || stop == HuntStop.INTERRUPTED;
-            return isCutShort && item.status() != Status.NOT_TESTED
+            return isCutShort() && item.status() != Status.NOT_TESTED
                     ? needingMoreTests(item, "the hunt did not run to its end")
                     : item;
         }

@@ -40,10 +40,8 @@ public record Merge(List<Divided> shards, List<String> passedOver, List<String> 
         }
 
         private static Divided of(Run run, Shard shard) {
-            long owed = run.cells().stream()
-                    .filter(cell -> cell.status() == CellStatus.NOT_RUN || cell.status() == CellStatus.UNREADABLE)
-                    .count();
-            String lack = "without %s of its %s tests\n    expected all of them"
+            long owed = run.count(Outcome.UNFINISHED);
+            String lack = "without %s of its %s tests, which are unfinished\n    expected all of them"
                     .formatted(owed, run.cells().size());
             List<String> cells = run.cells().stream().map(CellRecord::id).toList();
             return new Divided(run.directory(), run.manifest(), shard, null, owed == 0 ? "" : lack, cells);

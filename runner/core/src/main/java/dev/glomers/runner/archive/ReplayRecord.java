@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 public record ReplayRecord(boolean isReproduced, String explanation) {
     private static final String EXPECTATION = "reproducible";
 
-    /** The expectation that {@code --twice} adds to every cell. A cell lists it only if it is missed. */
-    public static ExpectationResult missedExpectation(String found) {
-        return new ExpectationResult(EXPECTATION, "yes", found, false);
-    }
+    /** The misses of the expectation that {@code --twice} adds to every cell. A cell lists it only if it is missed. */
+    public static final ExpectationResult OTHER_SECOND_RUN = new ExpectationResult(EXPECTATION, "yes", "no", false);
+
+    public static final ExpectationResult NO_SECOND_RUN = new ExpectationResult(EXPECTATION, "yes", "unknown", false);
 
     public static boolean isExpectationMissedBy(CellRecord cell) {
         return cell.expectations().stream().anyMatch(result -> result.metric().equals(EXPECTATION));

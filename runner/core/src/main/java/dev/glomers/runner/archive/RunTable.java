@@ -1,5 +1,6 @@
 package dev.glomers.runner.archive;
 
+import dev.glomers.checkers.Lazy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,8 +20,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A run as read from {@code cells.csv}, since opening each {@code cell.json} of a large archive takes too long. Long
  * texts are cut, and the rows are in any order.
+ *
+ * @param opened by their ids, the records of the tests whose rows do not settle their {@link Outcome}
  */
-public record RunTable(RunSummary summary, List<String> columns, List<String[]> rows) {
+public record RunTable(
+        RunSummary summary, List<String> columns, List<String[]> rows, Supplier<Map<String, CellRecord>> opened) {
     private static final List<String> MEASUREMENTS = Stream.concat(
                     Arrays.stream(Metric.values()).map(Metric::label), Stream.of("duration-s"))
             .toList();
@@ -36,13 +41,15 @@ public record RunTable(RunSummary summary, List<String> columns, List<String[]> 
         boolean hasCells = Files.isDirectory(runDir.resolve(Archive.CELLS)) || PackedCells.areIn(runDir);
         if (summary.end() != null && !(hasCells && wasSavedAgain(file))) {
             // If the table is missing, or not UTF-8, the cells may still be readable.
-            Optional<RunTable> table =
-                    IfReadable.get(() -> parse(summary, Files.readString(file))).filter(RunTable::isWhole);
-            if (table.isPresent()) {
+            Optional<RunTable> table = IfReadable.get(() -> parse(runDir, summary, Files.readString(file)));
+            if (table.filter(RunTable::isWhole).isPresent()) {
                 table.get().removeUnits();
                 return table.get();
             }
-            if (!hasCells && Files.exists(file)) {
+            // A run that was stopped before its first test, as during a build, has only the header.
+            boolean isOnlyHeader =
+                    table.filter(it -> it.hasOurColumns() && it.rows.isEmpty()).isPresent();
+            if (!hasCells && !isOnlyHeader && Files.exists(file)) {
                 throw new ArchiveException(
                         file,
                         "is not as Glomers wrote it, and the directory " + Archive.CELLS + " is missing",
@@ -50,7 +57,13 @@ public record RunTable(RunSummary summary, List<String> columns, List<String[]> 
                         null);
             }
         }
-        return parse(summary, CellTable.text(Archive.read(runDir)));
+        Run run = Archive.read(runDir);
+        RunTable table = parse(runDir, summary, CellTable.text(run));
+        Map<String, CellRecord> records = new TreeMap<>();
+        run.cells().stream()
+                .filter(cell -> cell.outcome() != outcomeByColumns(cell.status(), cell.grade()))
+                .forEach(cell -> records.put(cell.id(), cell));
+        return new RunTable(summary, table.columns, table.rows, () -> records);
     }
 
     /** Up to version 1.5, a table had the times of options as the experiment spelt them. */
@@ -84,6 +97,59 @@ public record RunTable(RunSummary summary, List<String> columns, List<String[]> 
         return Collections.frequency(column(column), value);
     }
 
+    /** The outcome of the test in this row. */
+    public Outcome outcome(String[] row) {
+        CellRecord record = opened.get().get(row[index("cell")]);
+        return record != null ? record.outcome() : outcomeByColumns(status(row), grade(row));
+    }
+
+    public CellStatus status(String[] row) {
+        return Labeled.parse(row[index("status")], CellStatus.UNREADABLE);
+    }
+
+    public Grade grade(String[] row) {
+        return Labeled.parse(row[index("grade")], Grade.NONE);
+    }
+
+    /** The number of tests with this outcome. */
+    public long count(Outcome outcome) {
+        return rows.stream().filter(row -> outcome(row) == outcome).count();
+    }
+
+    /** As {@link Run#met}. */
+    public long met() {
+        return rows.stream()
+                .filter(row -> grade(row) == Grade.MET && outcome(row) == Outcome.PASSED)
+                .count();
+    }
+
+    private static Outcome outcomeByColumns(CellStatus status, Grade grade) {
+        boolean isInconclusive = status == CellStatus.UNKNOWN || status == CellStatus.NOT_HANDED_IN;
+        return status == CellStatus.NOT_RUN
+                ? Outcome.UNFINISHED
+                : Outcome.of(status, grade, List.of(), Collections.emptySet(), isInconclusive);
+    }
+
+    /** The table lacks the kinds of warnings, and the reasons of a status or a miss. Most rows need none of them. */
+    private Map<String, CellRecord> open(Path runDir) {
+        Map<String, CellRecord> records = new TreeMap<>();
+        for (String[] row : rows) {
+            boolean needsRecord = switch (status(row)) {
+                case VALID -> grade(row) == Grade.MISSED || !row[index("warnings")].isEmpty();
+                case UNKNOWN, CRASHED, UNREADABLE -> true;
+                default -> false;
+            };
+            String id = row[index("cell")];
+            if (needsRecord && DirectoryName.isAllowed(id)) {
+                IfReadable.get(() ->
+                                Archive.readCell(Archive.cellFolder(runDir, id).resolve(Archive.CELL)))
+                        .filter(cell -> cell.id().equals(id))
+                        .ifPresent(cell -> records.put(id, cell));
+            }
+        }
+        return records;
+    }
+
     /** The indexes of the parameters' columns, by name. */
     public SortedMap<String, Integer> parameters() {
         SortedMap<String, Integer> indexes = new TreeMap<>();
@@ -97,8 +163,8 @@ public record RunTable(RunSummary summary, List<String> columns, List<String[]> 
     }
 
     /**
-     * The run, without opening the files of its cells. Each cell has its parameters, outcome, metrics and seed, but no
-     * expectations, command, times or texts.
+     * The run, without opening the files of most cells. Each cell has its parameters, outcome, metrics and seed, but may
+     * lack its expectations, command, times and texts.
      */
     public Run measurements(Path runDir) {
         RunManifest manifest = Archive.manifest(runDir);
@@ -110,7 +176,8 @@ public record RunTable(RunSummary summary, List<String> columns, List<String[]> 
             if (found == null) {
                 return Archive.read(runDir);
             }
-            cells.add(cell(planned, found.get(0)));
+            CellRecord record = opened.get().get(planned.id());
+            cells.add(record != null ? record : cell(planned, found.get(0)));
         }
         return new Run(runDir, manifest, cells);
     }
@@ -125,15 +192,15 @@ public record RunTable(RunSummary summary, List<String> columns, List<String[]> 
                 planned.id(),
                 planned.name(),
                 planned.parameters(),
-                Labeled.parse(row[index("status")], CellStatus.UNREADABLE),
-                Labeled.parse(row[index("grade")], Grade.NONE),
+                status(row),
+                grade(row),
                 List.of(),
                 metrics,
                 seed(row[index("seed")]),
                 summary.engine(),
                 summary.harness(),
                 List.of(),
-                null,
+                exitCode(row[index("exit-code")]),
                 summary.start(),
                 Duration.ZERO,
                 "",
@@ -142,7 +209,17 @@ public record RunTable(RunSummary summary, List<String> columns, List<String[]> 
                 null,
                 null,
                 null,
-                List.of());
+                List.of(),
+                null);
+    }
+
+    /** Without it, the crash of a node would look like a failure of the engine. */
+    private static @Nullable Integer exitCode(String field) {
+        try {
+            return Integer.valueOf(field);
+        } catch (NumberFormatException withoutExit) {
+            return null;
+        }
     }
 
     private static @Nullable Long seed(String field) {
@@ -153,9 +230,13 @@ public record RunTable(RunSummary summary, List<String> columns, List<String[]> 
         }
     }
 
+    private boolean hasOurColumns() {
+        return CellTable.OURS.stream().allMatch(ours -> columns.contains(ours) || CellTable.mayBeMissing(ours));
+    }
+
     private boolean isWhole() {
         return rows.size() == summary.planned()
-                && CellTable.OURS.stream().allMatch(ours -> columns.contains(ours) || CellTable.mayBeMissing(ours))
+                && hasOurColumns()
                 && rows.stream().allMatch(row -> row.length == columns.size())
                 && MEASUREMENTS.stream()
                         .mapToInt(this::index)
@@ -177,7 +258,7 @@ public record RunTable(RunSummary summary, List<String> columns, List<String[]> 
     }
 
     /** A general CSV reader is too slow for an index of 500,000 rows. {@link CsvText} makes each row a line. */
-    private static RunTable parse(RunSummary summary, String text) {
+    private static RunTable parse(Path runDir, RunSummary summary, String text) {
         int end = lineEnd(text, 0);
         List<String> columns = List.of(fields(text, 0, end, 16));
         List<String[]> rows = new ArrayList<>(summary.planned());
@@ -185,7 +266,8 @@ public record RunTable(RunSummary summary, List<String> columns, List<String[]> 
             end = lineEnd(text, start);
             rows.add(fields(text, start, end, columns.size()));
         }
-        return new RunTable(summary, columns, rows);
+        RunTable table = new RunTable(summary, columns, rows, Collections::emptyMap);
+        return new RunTable(summary, columns, rows, new Lazy<>(() -> table.open(runDir)));
     }
 
     private static int lineEnd(String text, int from) {

@@ -84,7 +84,8 @@ public final class RunWriter {
             return Optional.empty();
         }
         return IfReadable.get(() -> Archive.readCell(folder.resolve(Archive.CELL)))
-                .filter(cell -> !Archive.mustRunAgain(cell) && cell.id().equals(id))
+                .filter(cell ->
+                        cell.outcome() != Outcome.UNFINISHED && cell.id().equals(id))
                 .filter(cell -> Archive.detail(directory, id).isPresent())
                 .filter(cell -> Identity.in(folder).isPresent() || Files.notExists(directory.resolve(Identity.FILE)))
                 .filter(cell -> !cell.status().isVerdict()

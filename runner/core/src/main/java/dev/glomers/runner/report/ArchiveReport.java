@@ -10,6 +10,7 @@ import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.HuntManifest;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.IfReadable;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.OutputFile;
 import dev.glomers.runner.archive.PackedCells;
 import dev.glomers.runner.archive.RunSummary;
@@ -211,16 +212,16 @@ public record ArchiveReport(
     }
 
     private static Row row(ListedRun run, List<RunComparisons.Link> comparisons) {
-        long met = run.table().count("grade", "met");
+        long met = run.table().met();
         long missed = run.table().count("grade", "missed");
-        long notRun = run.table().count("status", "not-run");
+        long unfinished = run.table().count(Outcome.UNFINISHED);
         StatusMark mark = mark(run);
         List<String> remarks = new ArrayList<>();
         String grade = met + missed == 0 ? Numbers.NOTHING : met + "/" + (met + missed);
         if (!run.isComplete()) {
             int planned = run.summary().planned();
             grade = Archive.isBeingWritten(run.directory()) ? "running" : "incomplete";
-            remarks.add(UnitFormat.count(planned - notRun) + " of " + Plural.of(planned, "test") + " ran");
+            remarks.add(UnitFormat.count(planned - unfinished) + " of " + Plural.of(planned, "test") + " ran");
             remarks.add(missed == 0 ? "" : UnitFormat.count(missed) + " missed");
         }
         remarks.add(ProvenanceLines.label(run.summary().provenance()));

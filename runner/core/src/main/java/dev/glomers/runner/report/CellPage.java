@@ -19,6 +19,7 @@ import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.command.TestHints;
 import dev.glomers.runner.report.format.SafeText;
+import dev.glomers.runner.report.format.StatusMark;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -129,7 +130,10 @@ public record CellPage(
         String verdict = switch (cell.status()) {
             case VALID -> "Valid: the checkers found nothing wrong.";
             case INVALID -> "Invalid: the history violates the workload's guarantees.";
-            case UNKNOWN -> "Unknown: the checkers could not tell.";
+            case UNKNOWN ->
+                cell.showsBrokenNodes()
+                        ? "The test fails: its nodes did not serve, so its verdict is unknown."
+                        : "Unknown: the checkers could not tell.";
             case HUNG -> "The test fails: a node stopped answering.";
             case CRASHED -> "There is no verdict: the test crashed.";
             case OUT_OF_MEMORY -> "There is no verdict: the engine ran out of memory.";
@@ -141,6 +145,9 @@ public record CellPage(
         };
         if (!cell.status().isStarted()) {
             return verdict;
+        }
+        if (StatusMark.of(cell) == StatusMark.UNFINISHED) {
+            return "Unfinished: the checkers found nothing wrong, but the search for races did not end.";
         }
         return switch (cell.grade()) {
             case MET ->

@@ -1,10 +1,10 @@
 package dev.glomers.runner.report;
 
-import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.report.effects.Sample;
 import dev.glomers.runner.report.format.Markdown;
 import dev.glomers.runner.report.format.Numbers;
@@ -22,14 +22,25 @@ public record ChallengeResult(
 
     /** How many of the judged repetitions passed. A node that could not be built failed. */
     public PassRate rate() {
-        List<CellRecord> judged = cells.stream()
-                .filter(cell -> CellGroup.wasTried(cell) || cell.status() == CellStatus.NOT_BUILT)
-                .toList();
-        return new PassRate((int) judged.stream().filter(CellGroup::passes).count(), judged.size());
+        List<CellRecord> judged =
+                cells.stream().filter(cell -> cell.outcome().isDecided()).toList();
+        return new PassRate(
+                (int) judged.stream()
+                        .filter(cell -> cell.outcome() == Outcome.PASSED)
+                        .count(),
+                judged.size());
     }
 
     public boolean isPassed() {
-        return rate().isPerfect();
+        return rate().isPerfect() && !isOpen();
+    }
+
+    /** Whether a test may yet fail the node. A challenge that was left out, or a busy machine, is not held against it. */
+    boolean isOpen() {
+        return cells.stream()
+                .anyMatch(cell -> !cell.outcome().isDecided()
+                        && cell.status() != CellStatus.NOT_HANDED_IN
+                        && cell.grade() != Grade.DISTURBED);
     }
 
     private boolean hasFailedRepetitions() {
@@ -71,10 +82,10 @@ public record ChallengeResult(
     }
 
     private static String word(CellRecord cell) {
-        if (CellGroup.passes(cell)) {
+        if (cell.outcome() == Outcome.PASSED) {
             return "passed";
         }
-        return cell.grade() == Grade.DISTURBED
+        return cell.grade() == Grade.DISTURBED || StatusMark.of(cell) == StatusMark.UNFINISHED
                 ? "not-judged"
                 : cell.status() == CellStatus.VALID ? "missed" : cell.status().label();
     }

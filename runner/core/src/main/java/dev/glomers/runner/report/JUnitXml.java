@@ -17,9 +17,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A run in JUnit's XML format, which every CI can show. The experiment is a suite, and each cell is a test. A missed
- * expectation is a failure. A cell without a verdict, or whose node could not be built, is an error. A cell that did
- * not run, has no node or was not judged is skipped.
+ * A run in JUnit's XML format, which every CI can show. The experiment is a suite, and each cell is a test. A failed
+ * test is a failure, or an error if it has no verdict. A test that did not run, has no node or was disturbed is skipped.
+ * Any other that is undecided or unfinished is an error, since CI systems pass a suite with skipped tests.
  *
  * @see <a href="https://github.com/testmoapp/junitxml">the elements and attributes that tools read</a>
  */
@@ -62,11 +62,11 @@ record JUnitXml(Run run, Markup xml) {
 
     /** The name of the element for a cell's result; empty if it passed. */
     private static String result(CellRecord cell) {
-        return switch (cell.grade() == Grade.DISTURBED ? StatusMark.DISTURBED : StatusMark.of(cell)) {
-            case GOOD, EXPECTED -> "";
-            case OVER, BAD, UNSURE -> "failure";
-            case BROKEN, UNBUILT -> "error";
-            case DISTURBED, MISSING, ABSENT -> "skipped";
+        StatusMark mark = StatusMark.of(cell);
+        return switch (cell.outcome()) {
+            case PASSED -> "";
+            case FAILED -> mark == StatusMark.BROKEN || mark == StatusMark.UNBUILT ? "error" : "failure";
+            case UNDECIDED, UNFINISHED -> mark.isAbsent() || cell.grade() == Grade.DISTURBED ? "skipped" : "error";
         };
     }
 
@@ -83,7 +83,9 @@ record JUnitXml(Run run, Markup xml) {
             String busy = "not judged, because other programs kept the machine busy: ";
             xml.add("<skipped message=\"$\"/>", mark.isAbsent() ? mark.meaning() : busy + misses);
         } else if (!result.isEmpty()) {
-            String status = cell.status().label();
+            String status = mark == StatusMark.UNFINISHED
+                    ? cell.outcome().label()
+                    : cell.status().label();
             xml.add("<$ type=\"$\" message=\"$\">", result, status, misses.isEmpty() ? status : misses)
                     .add("$</$>", cell.explanation(), result);
         }

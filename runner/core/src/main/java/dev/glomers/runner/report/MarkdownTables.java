@@ -3,8 +3,8 @@ package dev.glomers.runner.report;
 import static java.util.Comparator.comparing;
 import static java.util.stream.Collectors.joining;
 
-import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.report.format.CheckedExpectation;
 import dev.glomers.runner.report.format.Markdown;
 import dev.glomers.runner.report.format.StatusMark;
@@ -41,7 +41,8 @@ public final class MarkdownTables {
                 .sorted(comparing((CellRecord cell) -> StatusMark.of(cell).isAsExpected())
                         .thenComparing(cell -> StatusMark.of(cell) == StatusMark.GOOD))
                 .filter(cell -> page.nodes() == null
-                        || !CellGroup.passes(cell) && !StatusMark.of(cell).isAbsent())
+                        || cell.outcome() != Outcome.PASSED
+                                && !StatusMark.of(cell).isAbsent())
                 .toList();
     }
 
@@ -52,7 +53,12 @@ public final class MarkdownTables {
         columns.put("test", cell -> Markdown.escape(page.variation().label(cell)));
         columns.put(
                 "status",
-                cell -> cell.status().label() + (StatusMark.of(cell) == StatusMark.EXPECTED ? ", as expected" : ""));
+                cell -> cell.status().label()
+                        + switch (StatusMark.of(cell)) {
+                            case EXPECTED -> ", as expected";
+                            case UNFINISHED -> ", but unfinished";
+                            default -> "";
+                        });
         columns.put("limits", MarkdownTables::expectations);
         columns.put("why", cell -> StatusMark.of(cell) == StatusMark.GOOD ? "" : Markdown.escape(cell.explanation()));
         return table(cells, columns);

@@ -93,8 +93,9 @@ public record NodeTable(List<Challenge> challenges, List<Row> rows) {
 
     private static PassRate rateOf(List<ChallengeResult> slots) {
         return new PassRate(
-                (int) slots.stream().filter(ChallengeResult::isPassed).count(),
-                (int) slots.stream().filter(slot -> !slot.rate().isEmpty()).count());
+                (int) slots.stream().filter(ChallengeResult::isPassed).count(), (int) slots.stream()
+                        .filter(slot -> !slot.rate().isEmpty() || slot.isOpen())
+                        .count());
     }
 
     /** The nodes that passed all of their judged challenges. */

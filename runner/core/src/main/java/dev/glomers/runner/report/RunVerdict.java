@@ -7,55 +7,65 @@ import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;
-import dev.glomers.runner.archive.Labeled;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.RunTable;
 import dev.glomers.runner.report.format.StatusMark;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
 /** How the tests of a run ended, in one sentence. It begins with the failures, unless all of them were expected. */
-public record RunVerdict(List<Outcome> outcomes) {
-    public record Outcome(CellStatus status, Grade grade) {}
+public record RunVerdict(List<Test> tests) {
+    public record Test(CellStatus status, Grade grade, Outcome outcome) {}
 
     static RunVerdict of(List<CellRecord> cells) {
         return new RunVerdict(cells.stream()
-                .map(cell -> new Outcome(cell.status(), cell.grade()))
+                .map(cell -> new Test(cell.status(), cell.grade(), cell.outcome()))
                 .toList());
     }
 
     static RunVerdict of(RunTable table) {
-        int status = table.index("status");
-        int grade = table.index("grade");
         return new RunVerdict(table.rows().stream()
-                .map(row -> new Outcome(
-                        Labeled.parse(row[status], CellStatus.UNREADABLE), Labeled.parse(row[grade], Grade.NONE)))
+                .map(row -> new Test(table.status(row), table.grade(row), table.outcome(row)))
                 .toList());
     }
 
     /** The mark of the worst outcome. A failure that the experiment expects is a good one. */
     public StatusMark mark() {
-        Predicate<Outcome> hasFailed =
-                it -> it.status() != CellStatus.VALID && (it.status().isStarted() || it.grade() == Grade.MISSED);
-        if (count(hasFailed.and(it -> it.grade() == Grade.MISSED || it.grade() == Grade.NONE)) > 0) {
-            return StatusMark.BAD;
-        }
-        if (count(it -> it.grade() == Grade.MISSED) > 0) {
-            return StatusMark.OVER;
-        }
-        if (outcomes.isEmpty() || count(it -> it.status() == CellStatus.NOT_RUN) > 0) {
+        // A student may leave out a challenge.
+        List<Test> handedIn = tests.stream()
+                .filter(it -> it.status() != CellStatus.NOT_HANDED_IN)
+                .toList();
+        if (handedIn.isEmpty()) {
             return StatusMark.ABSENT;
         }
-        if (count(it -> it.grade() == Grade.DISTURBED) > 0) {
-            return StatusMark.DISTURBED;
-        }
-        return StatusMark.GOOD;
+        Outcome worst = Outcome.worst(handedIn.stream().map(Test::outcome).toList());
+        List<Test> telling =
+                handedIn.stream().filter(it -> it.outcome() == worst).toList();
+        boolean areValid = telling.stream().allMatch(it -> it.status() == CellStatus.VALID);
+        return switch (worst) {
+            case PASSED -> StatusMark.GOOD;
+            case FAILED -> areValid ? StatusMark.OVER : StatusMark.BAD;
+            case UNFINISHED ->
+                areValid
+                        ? StatusMark.UNFINISHED
+                        : telling.stream()
+                                        .anyMatch(it -> it.status() == CellStatus.CRASHED
+                                                || it.status() == CellStatus.UNREADABLE)
+                                ? StatusMark.BROKEN
+                                : StatusMark.ABSENT;
+            case UNDECIDED ->
+                telling.stream().allMatch(it -> it.grade() == Grade.DISTURBED)
+                        ? StatusMark.DISTURBED
+                        : StatusMark.UNSURE;
+        };
     }
 
     /** {@code Of 27 tests, 15 are invalid, and 12 are valid.} */
     public String words() {
-        boolean areMet = outcomes.stream().allMatch(it -> it.grade() == Grade.MET);
-        List<CellStatus> statuses = outcomes.stream()
-                .map(Outcome::status)
+        boolean areMet = tests.stream().allMatch(it -> it.grade() == Grade.MET && it.outcome() == Outcome.PASSED);
+        List<CellStatus> statuses = tests.stream()
+                .map(Test::status)
                 .distinct()
                 .sorted(comparing((CellStatus status) -> (status == CellStatus.VALID) != areMet)
                         .thenComparing(status -> status))
@@ -64,13 +74,13 @@ public record RunVerdict(List<Outcome> outcomes) {
             return "This run has no tests.";
         }
         if (statuses.size() == 1) {
-            String all = switch (outcomes.size()) {
+            String all = switch (tests.size()) {
                 case 1 -> "The test";
                 case 2 -> "Both tests";
-                default -> "All " + Plural.of(outcomes.size(), "test");
+                default -> "All " + Plural.of(tests.size(), "test");
             };
             boolean areValidAndMet = areMet && statuses.get(0) == CellStatus.VALID;
-            String met = outcomes.size() == 1 ? " and meets its expectations." : " and meet their expectations.";
+            String met = tests.size() == 1 ? " and meets its expectations." : " and meet their expectations.";
             return all + " " + predicateWithGrades(statuses.get(0)) + (areValidAndMet ? met : ".");
         }
         List<String> clauses = statuses.stream()
@@ -79,7 +89,7 @@ public record RunVerdict(List<Outcome> outcomes) {
         int last = clauses.size() - 1;
         return (areMet ? "All %s meet their expectations: %s, and %s." : "Of %s, %s, and %s.")
                 .formatted(
-                        Plural.of(outcomes.size(), "test"),
+                        Plural.of(tests.size(), "test"),
                         String.join(", ", clauses.subList(0, last)),
                         clauses.get(last));
     }
@@ -88,17 +98,26 @@ public record RunVerdict(List<Outcome> outcomes) {
         long all = count(it -> it.status() == status);
         String predicate = predicate(status, all);
         if (status == CellStatus.VALID) {
-            long missed = count(new Outcome(status, Grade.MISSED)::equals);
-            String which = missed == all ? "" : UnitFormat.count(missed) + " of them ";
-            return missed == 0
-                    ? predicate
-                    : predicate + ", but " + which + (missed == 1 ? "misses" : "miss") + " an expectation";
+            long missed = count(it -> it.status() == status && it.grade() == Grade.MISSED);
+            long unfinished = count(it -> it.status() == status && it.outcome() == Outcome.UNFINISHED);
+            List<String> limits = new ArrayList<>();
+            if (missed > 0) {
+                limits.add(some(missed, all) + (missed == 1 ? "misses" : "miss") + " an expectation");
+            }
+            if (unfinished > 0) {
+                limits.add(some(unfinished, all) + (unfinished == 1 ? "is" : "are") + " unfinished");
+            }
+            return limits.isEmpty() ? predicate : predicate + ", but " + String.join(", and ", limits);
         }
-        long expected = count(new Outcome(status, Grade.MET)::equals);
+        long expected = count(it -> it.status() == status && it.grade() == Grade.MET);
         if (expected == 0) {
             return predicate;
         }
         return predicate + (expected == all ? ", as expected" : " (" + UnitFormat.count(expected) + " as expected)");
+    }
+
+    private static String some(long count, long all) {
+        return count == all ? "" : UnitFormat.count(count) + " of them ";
     }
 
     /** What this many tests did: {@code are invalid}, {@code timed out}. */
@@ -112,7 +131,7 @@ public record RunVerdict(List<Outcome> outcomes) {
         };
     }
 
-    private long count(Predicate<Outcome> which) {
-        return outcomes.stream().filter(which).count();
+    private long count(Predicate<Test> which) {
+        return tests.stream().filter(which).count();
     }
 }

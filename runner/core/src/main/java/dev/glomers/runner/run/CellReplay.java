@@ -43,7 +43,7 @@ record CellReplay(Optional<ReplayComparison> comparison, boolean isRequired, Opt
             return new Grading(result, grading.results(), grading.grade(), grading.misses());
         }
         List<ExpectationResult> results = new ArrayList<>(grading.results());
-        results.add(ReplayRecord.missedExpectation(comparison.isPresent() ? "no" : "unknown"));
+        results.add(comparison.isPresent() ? ReplayRecord.OTHER_SECOND_RUN : ReplayRecord.NO_SECOND_RUN);
         String why = comparison.isPresent()
                 ? describe()
                 : "There are no two runs to compare, because one of them left virtual time or did not end.";

@@ -67,7 +67,9 @@ record GradedTest(
                         null,
                         null,
                         null,
-                        result.test().faultEffects().all())
+                        result.test().faultEffects().all(),
+                        null)
+                .withBlame(result.test().areNodesToBlame())
                 .withStatedVerdict(result.stated());
     }
 }

@@ -12,6 +12,7 @@ import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CsvText;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Expectation;
@@ -22,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -145,8 +147,17 @@ public record Grading(CellResult result, List<ExpectationResult> results, Grade 
         return results.stream().anyMatch(each -> !each.met() && each.metric().equals(Expectation.Verdict.KEY));
     }
 
+    /** The same outcome as the test's record has, unless a further step is left unfinished. */
+    public Outcome outcome() {
+        boolean lacksVerdict =
+                result.status() == CellStatus.UNKNOWN && !result.test().areNodesToBlame();
+        // Searches judge thousands of tests, and only those without a verdict need their metrics here.
+        Set<String> measured = lacksVerdict ? result.metrics().keySet() : Collections.emptySet();
+        return Outcome.of(result.status(), grade, results, measured, lacksVerdict);
+    }
+
     public boolean hasPassed() {
-        return grade == Grade.MET || grade == Grade.NONE && result.status() == CellStatus.VALID;
+        return outcome() == Outcome.PASSED;
     }
 
     /**

@@ -2,10 +2,10 @@ package dev.glomers.runner.run;
 
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.runner.archive.Archive;
-import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.IfReadable;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.OptionOverrides;
@@ -47,7 +47,7 @@ public record LastResults(Set<String> failed, boolean hasAny) {
                 Cell cell = wanted.get(record.id());
                 if (hasRun && cell != null && hasSameNode(record, cell) && !isPassOfOtherTest(record, cell)) {
                     wanted.remove(record.id());
-                    if (!CellGroup.passes(record)) {
+                    if (record.outcome() != Outcome.PASSED) {
                         failed.add(record.id());
                     }
                 }
@@ -58,7 +58,7 @@ public record LastResults(Set<String> failed, boolean hasAny) {
 
     /** A pass with other options does not show that a failure is repaired, whereas any failure deserves another try. */
     private static boolean isPassOfOtherTest(CellRecord last, Cell cell) {
-        return CellGroup.passes(last)
+        return last.outcome() == Outcome.PASSED
                 && Stream.of(TestOption.values()).anyMatch(option -> {
                     String then = last.parameters().getOrDefault(option.label(), option.defaultValue());
                     String now = cell.parameters().getOrDefault(option.label(), option.defaultValue());

@@ -45,7 +45,7 @@ final class RaceSearch {
     /**
      * @param test the cell's own test, unless the search has found a race. Its duration includes the search
      * @param basis that of the cell's own test, with the preemptions of the search
-     * @param warning about a failure that is no race, or about an interruption
+     * @param warning about a failure that is no race, or about a search that did not end
      */
     record Result(GradedTest test, Optional<VerdictBasis> basis, Optional<CellWarning> warning) {}
 
@@ -103,14 +103,17 @@ final class RaceSearch {
             CellResult last = e.test.result();
             return last.status() == CellStatus.TIMED_OUT
                     ? result(own.withGrading(ChallengeRaces.gradeTimedOut(cell, own.result(), last)), Optional.empty())
-                    : result(own, Optional.of(ChallengeRaces.unfinished(last)));
+                    : unfinished(ChallengeRaces.unfinished(last));
         } catch (InterruptedException e) {
             // The stop switch remembers that the run has to end.
-            String text = ChallengeRaces.interruption(failed.map(GradedTest::grading));
-            return withWarning(own, Optional.of(new CellWarning(CellWarning.Kind.UNFINISHED_SEARCH, text)));
+            return unfinished(ChallengeRaces.interruption(failed.map(GradedTest::grading)));
         } finally {
             Removal.remove(work);
         }
+    }
+
+    private Result unfinished(String why) {
+        return withWarning(own, Optional.of(new CellWarning(CellWarning.Kind.UNFINISHED_SEARCH, why)));
     }
 
     private long ownMessages() {

@@ -9,6 +9,7 @@ import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.FileToRead;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunManifest;
 import java.nio.file.Path;
@@ -89,6 +90,7 @@ public sealed interface RunEvent {
             @JsonIgnore String retryReason,
             @JsonIgnore String shown,
             @JsonIgnore boolean isUnanswered,
+            @JsonIgnore Outcome outcome,
             String cell,
             CellStatus status,
             Grade grade,
@@ -103,6 +105,7 @@ public sealed interface RunEvent {
                     retryReason,
                     cell.readableId(),
                     Double.valueOf(0).equals(cell.metric(Metric.OK_COUNT)),
+                    cell.outcome(),
                     cell.id(),
                     cell.status(),
                     cell.grade(),
@@ -123,7 +126,7 @@ public sealed interface RunEvent {
         public RunEnded(Run run, boolean stopped) {
             this(
                     stopped,
-                    count(run, cell -> cell.grade() == Grade.MET),
+                    run.met(),
                     count(run, cell -> cell.grade() == Grade.MISSED),
                     count(run, cell -> cell.grade() == Grade.DISTURBED),
                     count(run, cell -> cell.status() == CellStatus.NOT_RUN),

@@ -80,9 +80,10 @@ final class CellGroupTest {
     @Test
     void anExpectedAnomalyThatShowsIsAPass() {
         SampleCells expecting = SampleCells.cell("a").expect(CellStatus.INVALID);
-        assertFalse(CellGroup.passes(expecting.record()), "valid, so the anomaly is missing");
-        assertTrue(CellGroup.passes(
-                expecting.ended(CellStatus.INVALID, 1, "a stale read").record()));
+        assertEquals(Outcome.FAILED, expecting.record().outcome(), "valid, so the anomaly is missing");
+        assertEquals(
+                Outcome.PASSED,
+                expecting.ended(CellStatus.INVALID, 1, "a stale read").record().outcome());
     }
 
     @Test
@@ -90,10 +91,10 @@ final class CellGroupTest {
         CellRecord cell = SampleCells.cell("a")
                 .ended(CellStatus.INVALID, 1, "a stale read")
                 .record();
-        assertFalse(CellGroup.passes(cell), "nothing is expected, so it should be valid");
+        assertEquals(Outcome.FAILED, cell.outcome(), "nothing is expected, so it should be valid");
         CellRecord missed =
                 SampleCells.cell("a").expectBelow(Metric.MSGS_PER_OP, 1, "< 1").record();
-        assertFalse(CellGroup.passes(missed), "valid, but beyond a limit");
+        assertEquals(Outcome.FAILED, missed.outcome(), "valid, but beyond a limit");
     }
 
     @Test

@@ -152,15 +152,13 @@ final class HuntMergeTest {
                         false,
                         HuntRecord.Ending.PLANNED,
                         List.of()));
-        assertEquals(
-                HuntVerdict.Result.UNDECIDED, HuntRecord.read(second).verdict().result());
-        assertEquals(HuntVerdict.Result.PASSED, merged(first, second).verdict().result());
+        assertEquals(Outcome.UNDECIDED, HuntRecord.read(second).verdict().outcome());
+        assertEquals(Outcome.PASSED, merged(first, second).verdict().outcome());
 
         HuntWriter writer = HuntWriter.resume(second, new Resumption(SampleCells.START, List.of()), 100, 60_000);
         writer.writeEnd(
                 SampleCells.START.plusSeconds(99), HuntRecord.read(second).outcome(HuntStop.INTERRUPTED), List.of());
         writer.release();
-        assertEquals(
-                HuntVerdict.Result.UNDECIDED, merged(first, second).verdict().result());
+        assertEquals(Outcome.UNFINISHED, merged(first, second).verdict().outcome());
     }
 }

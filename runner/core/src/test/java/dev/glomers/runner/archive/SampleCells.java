@@ -33,6 +33,7 @@ public final class SampleCells {
     private Duration duration = Duration.ofMillis(1234);
 
     private boolean isDisturbed;
+    private boolean areNodesToBlame;
     private long seed = 4711;
 
     private SampleCells(String id) {
@@ -71,6 +72,12 @@ public final class SampleCells {
         exitCode = code;
         explanation = why;
         return this;
+    }
+
+    /** Unknown, because a node never responded again. */
+    public SampleCells withDeadNode() {
+        areNodesToBlame = true;
+        return ended(CellStatus.UNKNOWN, 2, "Node n1 never responded again.");
     }
 
     /** Takes all figures away again. */
@@ -146,27 +153,29 @@ public final class SampleCells {
                         ? Grade.MET
                         : isDisturbed ? Grade.DISTURBED : Grade.MISSED;
         return new CellRecord(
-                id,
-                name,
-                parameters,
-                status,
-                grade,
-                results,
-                metrics,
-                seed,
-                "embedded",
-                "bench 1.0.0",
-                argv(),
-                exitCode,
-                START.plusSeconds(1),
-                duration,
-                explanation,
-                warnings,
-                1,
-                null,
-                null,
-                null,
-                List.of());
+                        id,
+                        name,
+                        parameters,
+                        status,
+                        grade,
+                        results,
+                        metrics,
+                        seed,
+                        "embedded",
+                        "bench 1.0.0",
+                        argv(),
+                        exitCode,
+                        START.plusSeconds(1),
+                        duration,
+                        explanation,
+                        warnings,
+                        1,
+                        null,
+                        null,
+                        null,
+                        List.of(),
+                        null)
+                .withBlame(areNodesToBlame);
     }
 
     private List<String> argv() {

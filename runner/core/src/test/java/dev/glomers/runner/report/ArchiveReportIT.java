@@ -10,6 +10,7 @@ import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.PageLinks;
 import dev.glomers.runner.archive.RunWriter;
 import dev.glomers.runner.archive.SampleCells;
@@ -321,8 +322,8 @@ final class ArchiveReportIT {
 
     @Test
     void aRunWhoseFailureIsExpectedHasTheMarkOfAGoodOne() {
-        RunVerdict.Outcome expected = new RunVerdict.Outcome(CellStatus.INVALID, Grade.MET);
-        RunVerdict.Outcome unexpected = new RunVerdict.Outcome(CellStatus.INVALID, Grade.MISSED);
+        RunVerdict.Test expected = new RunVerdict.Test(CellStatus.INVALID, Grade.MET, Outcome.PASSED);
+        RunVerdict.Test unexpected = new RunVerdict.Test(CellStatus.INVALID, Grade.MISSED, Outcome.FAILED);
 
         assertEquals(StatusMark.GOOD, new RunVerdict(List.of(expected)).mark());
         assertEquals(StatusMark.BAD, new RunVerdict(List.of(expected, unexpected)).mark());

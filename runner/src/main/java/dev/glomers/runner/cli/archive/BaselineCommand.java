@@ -1,7 +1,11 @@
 package dev.glomers.runner.cli.archive;
 
+import dev.glomers.bench.support.ShellWords;
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.Baselines;
+import dev.glomers.runner.archive.Outcome;
+import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.cli.common.ArchiveCommand;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.Terminal;
@@ -28,7 +32,7 @@ public final class BaselineCommand extends ArchiveCommand {
     @Command(name = "set", mixinStandardHelpOptions = true, description = """
                     Make a run the baseline of its experiment.
 
-                    The run replaces the previous baseline of the same name.
+                    The run replaces the previous baseline of the same name. It must have no unfinished tests.
                     """, footer = """
                     glomers baseline set broadcast
                     """)
@@ -48,7 +52,14 @@ public final class BaselineCommand extends ArchiveCommand {
                                             + " ${DEFAULT-VALUE}.")
                     String name) {
         Path directory = archive.run(run);
-        String experiment = Archive.manifest(directory).experiment();
+        Run chosen = Archive.read(directory);
+        String experiment = chosen.manifest().experiment();
+        long unfinished = chosen.count(Outcome.UNFINISHED);
+        if (unfinished > 0) {
+            throw new UserError(directory + ": found a run with " + Plural.of(unfinished, "unfinished test")
+                    + "\n    expected a finished run: name another, or complete it with glomers run --resume "
+                    + ShellWords.quoted(directory));
+        }
         try {
             Baselines.beside(directory).set(name, directory);
         } catch (IllegalArgumentException e) {

@@ -9,6 +9,7 @@ import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning.Kind;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.summary.SummaryTable;
 import dev.glomers.runner.report.ArchiveReport;
@@ -34,7 +35,7 @@ public record ImportSummary(Terminal terminal) {
                     text(NODE, cells -> of(cells.get(0), NODE)),
                     text(WORKLOAD, cells -> of(cells.get(0), WORKLOAD)),
                     figure("tests", cells -> Integer.toString(cells.size())),
-                    count("valid", CellGroup::passes),
+                    count("valid", cell -> cell.outcome() == Outcome.PASSED),
                     count("invalid", cell -> cell.status() == CellStatus.INVALID),
                     count("unknown", cell -> cell.status() == CellStatus.UNKNOWN),
                     count("no verdict", cell -> !cell.status().isVerdict()),

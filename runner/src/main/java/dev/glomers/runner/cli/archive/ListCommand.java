@@ -11,6 +11,7 @@ import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.HarnessKind;
 import dev.glomers.runner.archive.HuntManifest;
 import dev.glomers.runner.archive.HuntRecord;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.RunSummary;
 import dev.glomers.runner.archive.RunTable;
 import dev.glomers.runner.cli.common.ArchiveAsJson;
@@ -125,11 +126,13 @@ public final class ListCommand extends ArchiveCommand {
 
     private static Row row(Path directory, RunTable run) {
         RunSummary summary = run.summary();
-        long met = run.count("grade", Grade.MET.label());
+        long met = run.met();
         long notRun = run.count("status", CellStatus.NOT_RUN.label());
+        long cutShort = run.count(Outcome.UNFINISHED) - notRun;
         List<String> remarks = new ArrayList<>(List.of(
                 ProvenanceLines.label(summary.provenance()),
                 notRun > 0 ? notRun + " not run" : "",
+                cutShort > 0 ? cutShort + " unfinished" : "",
                 summary.end() == null ? state(directory) : ""));
         remarks.removeIf(String::isEmpty);
         String passed = met + "/" + (met + run.count("grade", Grade.MISSED.label()));

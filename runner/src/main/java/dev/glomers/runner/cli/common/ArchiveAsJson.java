@@ -5,6 +5,7 @@ import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellTable;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.HuntManifest;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunSummary;
 import dev.glomers.runner.archive.RunTable;
@@ -35,9 +36,10 @@ public final class ArchiveAsJson {
     public static ObjectNode of(Path directory, RunTable run) {
         return node("run", directory, run.summary(), run.summary().end() != null)
                 .put("planned", run.summary().planned())
-                .put("met", run.count("grade", Grade.MET.label()))
+                .put("met", run.met())
                 .put("missed", run.count("grade", Grade.MISSED.label()))
-                .put("notRun", run.count("status", CellStatus.NOT_RUN.label()));
+                .put("notRun", run.count("status", CellStatus.NOT_RUN.label()))
+                .put("unfinished", run.count(Outcome.UNFINISHED));
     }
 
     public static ObjectNode of(Path directory, HuntManifest hunt) {

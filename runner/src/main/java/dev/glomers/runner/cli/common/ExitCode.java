@@ -1,12 +1,10 @@
 package dev.glomers.runner.cli.common;
 
 import dev.glomers.runner.archive.CellRecord;
-import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.HuntRecord;
-import dev.glomers.runner.archive.ProgramFates;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.Run;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -15,7 +13,7 @@ public enum ExitCode {
     MET(0, "The command succeeded, and everything that it judged has passed."),
     MISSED(
             1,
-            "A test missed its expectations, a test or a history is invalid, a hunt found a new"
+            "A test failed, a history is invalid, a hunt found a new"
                     + " failure, or a comparison with a threshold found a regression."),
     BAD_INPUT(2, "The command line or an input file is wrong."),
     ENGINE_FAILED(
@@ -24,9 +22,9 @@ public enum ExitCode {
                     + " had an internal error."),
     NOT_JUDGED(
             4,
-            "Something was not decided: a single test or history has no verdict, a hunt left a configuration or a fault"
-                    + " untested, a test that should be shrunk does not fail, a run or a comparison with a threshold lacks"
-                    + " results, or a run missed limits only while the machine was busy."),
+            "Something was not decided: a test is undecided or unfinished, a history has no verdict, a hunt left a"
+                    + " configuration or a fault untested, a test that should be shrunk does not fail, or a comparison with a"
+                    + " threshold lacks results."),
     INTERRUPTED(130, "Ctrl-C stopped the command. The report of a run covers the finished tests."),
     TERMINATED(143, "SIGTERM stopped the command. The report of a run covers the finished tests.");
 
@@ -56,34 +54,18 @@ public enum ExitCode {
     }
 
     public static ExitCode of(HuntRecord hunt) {
-        return switch (hunt.verdict().result()) {
-            case PASSED -> MET;
-            case FAILED -> MISSED;
-            case UNDECIDED -> NOT_JUDGED;
-        };
+        return of(hunt.verdict().outcome());
     }
 
     public static ExitCode of(Run run) {
-        if (run.cells().stream().anyMatch(CellRecord::hasEngineFailed)) {
-            return ENGINE_FAILED;
-        }
-        List<Grade> grades = run.cells().stream().map(CellRecord::grade).toList();
-        if (grades.contains(Grade.MISSED) || ProgramFates.of(run).failure().isPresent()) {
-            return MISSED;
-        }
-        // A student may leave out a challenge, but a run in which nothing was tested has not passed.
-        boolean isTested = run.manifest().shard() != null
-                || run.cells().stream().anyMatch(cell -> cell.status().isStarted());
-        boolean isComplete = isTested && run.cells().stream().noneMatch(ExitCode::lacksResult);
-        return isComplete && !grades.contains(Grade.DISTURBED) ? MET : NOT_JUDGED;
+        return run.cells().stream().anyMatch(CellRecord::hasEngineFailed) ? ENGINE_FAILED : of(run.outcome());
     }
 
-    /** Even a cell that accepts any verdict must have run to its end. */
-    private static boolean lacksResult(CellRecord cell) {
-        return cell.grade() == Grade.NONE
-                && switch (cell.status()) {
-                    case NOT_RUN, NOT_BUILT, UNREADABLE, TIMED_OUT, OUT_OF_MEMORY -> true;
-                    case VALID, INVALID, UNKNOWN, HUNG, CRASHED, NOT_HANDED_IN -> false;
-                };
+    public static ExitCode of(Outcome outcome) {
+        return switch (outcome) {
+            case PASSED -> MET;
+            case FAILED -> MISSED;
+            case UNDECIDED, UNFINISHED -> NOT_JUDGED;
+        };
     }
 }

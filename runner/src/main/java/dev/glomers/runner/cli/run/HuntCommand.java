@@ -12,10 +12,10 @@ import dev.glomers.runner.archive.HuntManifest;
 import dev.glomers.runner.archive.HuntManifest.HuntStop;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.HuntScope;
-import dev.glomers.runner.archive.HuntVerdict;
 import dev.glomers.runner.archive.HuntWriter;
 import dev.glomers.runner.archive.Identity;
 import dev.glomers.runner.archive.InjectionFile;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.ReplayRecord;
 import dev.glomers.runner.archive.RunIdentity;
 import dev.glomers.runner.archive.RunManifest;
@@ -314,7 +314,7 @@ public final class HuntCommand extends SearchCommand {
         }
         writer.writeEnd(Instant.now(), hunt.outcome(stop), watcher.known.standing());
         HuntRecord ended = HuntRecord.read(writer.directory());
-        if (ended.verdict().result() == HuntVerdict.Result.PASSED && ended.testCount() > 0) {
+        if (ended.verdict().outcome() == Outcome.PASSED && ended.testCount() > 0) {
             control.runAfter(ended, engine, cells, watcher.line);
         }
         huntRun.neverReached()

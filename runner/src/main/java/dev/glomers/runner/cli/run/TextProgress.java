@@ -5,6 +5,7 @@ import dev.glomers.bench.support.ShellWords;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.cli.common.BarLine;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.experiment.Cell;
@@ -114,6 +115,9 @@ final class TextProgress implements ProgressOption.Progress {
         if (searchBegan != null) {
             String failed = test.status() == CellStatus.VALID ? "" : ", which failed it";
             result += " (" + Timing.show(test.durationS() - searchBegan) + " in the search for races" + failed + ")";
+        }
+        if (test.status() == CellStatus.VALID && test.outcome() == Outcome.UNFINISHED) {
+            return result + ", but unfinished";
         }
         return switch (test.grade()) {
             case MISSED -> result + ", expectations missed";

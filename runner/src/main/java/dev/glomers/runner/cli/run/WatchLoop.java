@@ -4,7 +4,7 @@ import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.process.tracer.Handover;
 import dev.glomers.bench.support.RunScope;
 import dev.glomers.runner.archive.Archive;
-import dev.glomers.runner.archive.Grade;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunWriter;
@@ -169,7 +169,7 @@ final class WatchLoop {
                     planned.seed(),
                     new RunOptions().withPacking(false),
                     event -> {
-                        if (event instanceof CellEnded ended && ended.grade() == Grade.MET) {
+                        if (event instanceof CellEnded ended && ended.outcome() == Outcome.PASSED) {
                             failed.remove(ended.cell());
                         } else if (event instanceof CellEnded ended) {
                             failed.add(ended.cell());

@@ -2,7 +2,7 @@ package dev.glomers.runner.cli.run;
 
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.FileToRead;
-import dev.glomers.runner.archive.Grade;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;
@@ -127,7 +127,7 @@ final class WatchScreen {
             states.put(cell.cell(), State.RUNS);
             names.put(cell.cell(), cell.shown());
         } else if (event instanceof CellEnded cell) {
-            boolean hasPassed = cell.grade() == Grade.MET;
+            boolean hasPassed = cell.outcome() == Outcome.PASSED;
             states.put(cell.cell(), hasPassed ? State.PASSED : State.FAILED);
             if (!hasPassed) {
                 failures.put(cell.cell(), cell);

@@ -46,10 +46,7 @@ record SingleRun(
     /** A test whose first run has ended. The path of its store is the one that the user knows. */
     private record FirstRun(TestRunner runner, FinishedTest test, Grading grading, Path store) {
         ExitCode exitCode() {
-            if (grading.hasPassed()) {
-                return ExitCode.MET;
-            }
-            return test.result().status() == Status.UNKNOWN ? ExitCode.NOT_JUDGED : ExitCode.MISSED;
+            return ExitCode.of(grading.outcome());
         }
 
         ObjectNode toJson() {

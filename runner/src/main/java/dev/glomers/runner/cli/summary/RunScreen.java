@@ -18,6 +18,8 @@ import dev.glomers.runner.archive.EvidenceExpectation;
 import dev.glomers.runner.archive.FileToRead;
 import dev.glomers.runner.archive.Gist;
 import dev.glomers.runner.archive.Grade;
+import dev.glomers.runner.archive.Outcome;
+import dev.glomers.runner.archive.PackedCells;
 import dev.glomers.runner.archive.ProgramFates;
 import dev.glomers.runner.archive.ReplayRecord;
 import dev.glomers.runner.archive.Run;
@@ -361,14 +363,17 @@ public record RunScreen(Terminal terminal, Run run) {
     }
 
     private static boolean hasProblem(CellRecord cell) {
-        boolean isProblem = cell.grade() == Grade.NONE ? cell.status().isStarted() : cell.grade() != Grade.MET;
-        return isProblem && !cell.explanation().isEmpty();
+        boolean isSkipped = cell.grade() == Grade.NONE && !cell.status().isStarted();
+        return cell.outcome() != Outcome.PASSED
+                && !isSkipped
+                && !cell.explanation().isEmpty();
     }
 
     private void printRemarks(CellRecord cell) {
         Path directory = Archive.cellFolder(run.directory(), cell.id());
         if (hasProblem(cell)) {
-            Style style = cell.grade() == Grade.MISSED ? Style.BAD : Style.DOUBTFUL;
+            Style style =
+                    cell.grade() == Grade.MISSED && cell.outcome() != Outcome.UNDECIDED ? Style.BAD : Style.DOUBTFUL;
             terminal.remark(shown(cell), style, FileToRead.withPaths(directory, cell.explanation()));
             if (!FileToRead.isNamedIn(cell.explanation())) {
                 FileToRead.in(directory, cell).ifPresent(file -> terminal.println("    read " + file));
@@ -405,7 +410,7 @@ public record RunScreen(Terminal terminal, Run run) {
     private String verdict() {
         List<CellRecord> cells = run.cells();
         long graded = count(cell -> cell.grade() != Grade.NONE);
-        long met = count(cell -> cell.grade() == Grade.MET);
+        long met = run.met();
         long notRun = count(cell -> cell.status() == CellStatus.NOT_RUN);
         StringBuilder text = new StringBuilder();
         if (graded == 0) {
@@ -422,6 +427,10 @@ public record RunScreen(Terminal terminal, Run run) {
             text.append("; " + disturbed + (disturbed == 1 ? " was" : " were") + " disturbed and not judged")
                     .append(" (stop other programs and run it again, or count it as missed with --fail-disturbed)");
         }
+        long undecided = count(cell -> cell.grade() == Grade.MISSED && cell.outcome() == Outcome.UNDECIDED);
+        text.append(undecided == 0 ? "" : "; " + undecided + " undecided");
+        long cutShort = run.count(Outcome.UNFINISHED) - notRun;
+        text.append(cutShort == 0 ? "" : "; " + cutShort + " unfinished");
         text.append(notRun == 0 || notRun == cells.size() ? "" : "; " + notRun + " not run");
         for (CellStatus status : List.of(CellStatus.NOT_BUILT, CellStatus.NOT_HANDED_IN)) {
             long count = count(cell -> cell.status() == status);
@@ -437,8 +446,13 @@ public record RunScreen(Terminal terminal, Run run) {
         return run.cells().stream().filter(which).count();
     }
 
-    /** Prints the command that looks into a failed cell, if there is one. */
+    /** Prints the commands that complete the run and that look into a failed cell, if it needs them. */
     public void printNextStep() {
+        if (run.count(Outcome.UNFINISHED) > 0 && !PackedCells.areIn(run.directory())) {
+            terminal.pasteable(
+                    "To finish the run: ",
+                    TestHints.forThisShell("glomers run --resume " + ShellWords.quoted(run.directory())));
+        }
         NextStep.afterRun(run).ifPresent(step -> terminal.pasteable("Next: ", TestHints.forThisShell(step.command())));
     }
 

@@ -12,6 +12,7 @@ import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.ReplayRecord;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunManifest.PublishedRecord;
@@ -127,9 +128,12 @@ record TestTable(Terminal terminal, Run run) {
     }
 
     private static String mark(CellRecord cell) {
+        if (StatusMark.of(cell) == StatusMark.UNFINISHED) {
+            return StatusMark.UNFINISHED.sign() + " " + cell.outcome().label();
+        }
         String sign = switch (cell.grade()) {
             case MET -> StatusMark.of(cell).sign() + " ";
-            case MISSED -> "✗ ";
+            case MISSED -> cell.outcome() == Outcome.UNDECIDED ? "? " : "✗ ";
             case DISTURBED -> "≈ ";
             case NONE -> "  ";
         };
@@ -143,7 +147,7 @@ record TestTable(Terminal terminal, Run run) {
     private static Style style(CellRecord cell) {
         return StatusMark.of(cell) == StatusMark.GOOD
                 ? Style.GOOD
-                : cell.grade() == Grade.MISSED ? Style.BAD : Style.DOUBTFUL;
+                : cell.grade() == Grade.MISSED && cell.outcome() == Outcome.FAILED ? Style.BAD : Style.DOUBTFUL;
     }
 
     private static CellRecord worst(CellGroup group) {

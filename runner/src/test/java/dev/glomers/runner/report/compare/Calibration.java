@@ -97,7 +97,8 @@ public final class Calibration {
                     test.basis(),
                     test.replay(),
                     test.maelstromVerdict(),
-                    List.of()));
+                    List.of(),
+                    test.areNodesToBlame()));
         }
         return tests;
     }

@@ -5,6 +5,7 @@ import static java.util.Comparator.comparing;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunSummary;
 import dev.glomers.runner.report.command.RerunCommands;
@@ -35,7 +36,7 @@ public record TunedRun(Run run, Metric cost, List<CellGroup> settings) {
     /** The cheapest setting that met all expectations with each seed. */
     public Optional<CellGroup> best() {
         return settings.stream()
-                .filter(setting -> setting.passRate().isPerfect())
+                .filter(setting -> setting.outcome() == Outcome.PASSED)
                 .findFirst();
     }
 
@@ -72,7 +73,11 @@ public record TunedRun(Run run, Metric cost, List<CellGroup> settings) {
     }
 
     public static StatusMark mark(CellGroup setting) {
-        return setting.passRate().isPerfect() ? StatusMark.GOOD : StatusMark.OVER;
+        return switch (setting.outcome()) {
+            case PASSED -> StatusMark.GOOD;
+            case FAILED -> StatusMark.OVER;
+            case UNDECIDED, UNFINISHED -> StatusMark.ofAll(setting.cells());
+        };
     }
 
     public List<Metric> metrics() {

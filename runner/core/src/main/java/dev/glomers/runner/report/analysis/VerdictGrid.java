@@ -40,6 +40,7 @@ public record VerdictGrid(List<String> columns, List<Row> rows) {
                 case GOOD -> "passes";
                 case EXPECTED -> expectedFailure(example()).orElse(status);
                 case ABSENT, MISSING, DISTURBED -> status;
+                case UNFINISHED -> example().outcome().label();
                 default -> status + ", not as expected";
             };
             return marked().size() == cells.size()

@@ -1,8 +1,6 @@
 package dev.glomers.runner.report.answer;
 
-import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
-import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.effects.ComparisonFamily;
 import dev.glomers.runner.report.effects.MetricChange;
@@ -14,14 +12,6 @@ import java.util.List;
 /** One value of the compared axis, with its tests of one configuration. It has none where it was excluded. */
 public record Alternative(int index, String name, List<CellRecord> cells) {
 
-    /** An unknown verdict or a failure of the engine shows no fault of the design. */
-    public static boolean hasFailed(CellRecord cell) {
-        return CellGroup.wasTried(cell)
-                && !cell.hasEngineFailed()
-                && cell.status() != CellStatus.VALID
-                && cell.status() != CellStatus.UNKNOWN;
-    }
-
     /** The limits on metrics that a valid test has missed. */
     static List<CellRecord.ExpectationResult> missedLimits(CellRecord cell) {
         return cell.expectations().stream()
@@ -32,13 +22,13 @@ public record Alternative(int index, String name, List<CellRecord> cells) {
     }
 
     long failures() {
-        return cells.stream().filter(Alternative::hasFailed).count();
+        return cells.stream().filter(CellRecord::showsBrokenNodes).count();
     }
 
     /** Whether a test has failed, even as expected, or has missed a limit. */
     boolean fallsShort() {
         return cells.stream()
-                .anyMatch(cell -> hasFailed(cell) || !missedLimits(cell).isEmpty());
+                .anyMatch(cell -> cell.showsBrokenNodes() || !missedLimits(cell).isEmpty());
     }
 
     /** Whether it has tests, and all of them are valid and within their limits. */
@@ -62,7 +52,7 @@ public record Alternative(int index, String name, List<CellRecord> cells) {
         if (metric == Metric.LOST_COUNT || metric == Metric.DUPLICATED_COUNT) {
             return repeats;
         }
-        return repeats.stream().anyMatch(Alternative::hasFailed)
+        return repeats.stream().anyMatch(CellRecord::showsBrokenNodes)
                 ? List.of()
                 : repeats.stream().filter(Variant::isMeasured).toList();
     }
@@ -84,7 +74,7 @@ public record Alternative(int index, String name, List<CellRecord> cells) {
     StatusMark mark(Metric metric) {
         if (failures() > 0) {
             return StatusMark.ofAll(
-                    cells.stream().filter(Alternative::hasFailed).toList());
+                    cells.stream().filter(CellRecord::showsBrokenNodes).toList());
         }
         if (cells.stream().noneMatch(Variant::isMeasured)) {
             return cells.isEmpty() ? StatusMark.ABSENT : StatusMark.ofAll(cells);

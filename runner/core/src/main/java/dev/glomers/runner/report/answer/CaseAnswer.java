@@ -115,7 +115,7 @@ public record CaseAnswer(CaseSummary summary, List<Contest> contests, Comparison
             return List.of(new Finding("No test measured " + metric.label() + ".", false));
         }
         if (values.size() > 1
-                && cells().stream().noneMatch(Alternative::hasFailed)
+                && cells().stream().noneMatch(CellRecord::showsBrokenNodes)
                 && values.stream().distinct().count() == 1) {
             String tests = values.size() + (values.size() == cells().size() ? " tests." : " tests that measured it.");
             String value = Numbers.mean(metric, values.get(0));

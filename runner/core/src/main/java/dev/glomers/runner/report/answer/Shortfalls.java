@@ -7,6 +7,7 @@ import dev.glomers.checkers.text.Plural;
 import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.report.analysis.CaseSummary;
 import dev.glomers.runner.report.analysis.Dimension;
 import dev.glomers.runner.report.format.Axes;
@@ -91,8 +92,8 @@ final class Shortfalls {
     private static List<Shortfall> of(List<CellRecord> ofDesign) {
         List<Shortfall> shortfalls = new ArrayList<>();
         List<CellRecord> failed =
-                ofDesign.stream().filter(Alternative::hasFailed).toList();
-        CellGroup.by(failed, CellGroup::passes).values().forEach(alike -> shortfalls.add(of("", alike, ofDesign)));
+                ofDesign.stream().filter(CellRecord::showsBrokenNodes).toList();
+        CellGroup.by(failed, CellRecord::outcome).values().forEach(alike -> shortfalls.add(of("", alike, ofDesign)));
         Map<String, List<CellRecord>> byLimit = new LinkedHashMap<>();
         for (CellRecord cell : ofDesign) {
             for (CellRecord.ExpectationResult missed : Alternative.missedLimits(cell)) {
@@ -106,7 +107,7 @@ final class Shortfalls {
 
     private static Shortfall of(String limit, List<CellRecord> affected, List<CellRecord> ofDesign) {
         List<CellRecord> comparable = new ArrayList<>(ofDesign);
-        comparable.removeIf(cell -> !CellGroup.wasTried(cell));
+        comparable.removeIf(cell -> !cell.wasJudged());
         List<String> conditions = new ArrayList<>();
         for (String axis : Axes.of(ofDesign)) {
             List<String> values = Axes.values(affected, axis);
@@ -115,6 +116,7 @@ final class Shortfalls {
             }
         }
         String where = conditions.isEmpty() ? "" : " with " + Enumeration.and(conditions);
-        return new Shortfall(limit, CellGroup.passes(affected.get(0)), affected.size(), comparable.size(), where);
+        return new Shortfall(
+                limit, affected.get(0).outcome() == Outcome.PASSED, affected.size(), comparable.size(), where);
     }
 }

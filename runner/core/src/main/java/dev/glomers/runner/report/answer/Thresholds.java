@@ -27,8 +27,8 @@ record Thresholds(Dimension axis, List<Contest> contests) {
                 .flatMap(it -> it.cells().stream())
                 .toList();
         List<String> sentences = new ArrayList<>();
-        if (tests.stream().anyMatch(Alternative::hasFailed)) {
-            sentence("The tests ", "are valid", "fail", test -> Stream.of(!Alternative.hasFailed(test)))
+        if (tests.stream().anyMatch(CellRecord::showsBrokenNodes)) {
+            sentence("The tests ", "are valid", "fail", test -> Stream.of(!test.showsBrokenNodes()))
                     .ifPresent(sentences::add);
         }
         tests.stream()
@@ -55,7 +55,7 @@ record Thresholds(Dimension axis, List<Contest> contests) {
     /** Whether the test is within the limit. A failed test can miss a limit, but does not count as meeting it. */
     private static Stream<Boolean> results(CellRecord test, String limit) {
         return test.expectations().stream()
-                .filter(result -> name(result).equals(limit) && !(result.met() && Alternative.hasFailed(test)))
+                .filter(result -> name(result).equals(limit) && !(result.met() && test.showsBrokenNodes()))
                 .map(CellRecord.ExpectationResult::met);
     }
 
@@ -76,7 +76,7 @@ record Thresholds(Dimension axis, List<Contest> contests) {
         Map<Integer, String> missed = new TreeMap<>();
         for (Alternative alternative : contest.alternatives()) {
             List<Boolean> results = alternative.cells().stream()
-                    .filter(cell -> Variant.isMeasured(cell) || Alternative.hasFailed(cell))
+                    .filter(cell -> Variant.isMeasured(cell) || cell.showsBrokenNodes())
                     .flatMap(judge)
                     .toList();
             int misses = Collections.frequency(results, false);

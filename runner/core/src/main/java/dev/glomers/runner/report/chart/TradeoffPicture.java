@@ -16,6 +16,7 @@ import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.report.analysis.TunedRun;
 import dev.glomers.runner.report.effects.Sample;
 import dev.glomers.runner.report.format.Bound;
@@ -43,7 +44,7 @@ public final class TradeoffPicture {
         }
 
         private boolean hasPassed() {
-            return !tests.passRate().hasFailures();
+            return tests.outcome() == Outcome.PASSED;
         }
     }
 

@@ -4,9 +4,10 @@ import dev.glomers.bench.input.SavedStores;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
-import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.HuntFailure;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.ReplayRecord;
+import dev.glomers.runner.report.format.StatusMark;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,8 +22,9 @@ public final class FailureHints {
     /** None for a cell that met its expectations, and for one that left no store. */
     public static List<Hint> of(CellRecord cell, Path run) {
         Path directory = Archive.cellFolder(run, cell.id());
-        boolean hasFailed = cell.grade() == Grade.NONE ? cell.status() != CellStatus.VALID : cell.grade() != Grade.MET;
-        if (!hasFailed || !Files.isDirectory(directory.resolve("store"))) {
+        // The store of a test that only lacks its search for races shows nothing wrong.
+        boolean isFine = cell.outcome() == Outcome.PASSED || StatusMark.of(cell) == StatusMark.UNFINISHED;
+        if (isFine || !Files.isDirectory(directory.resolve("store"))) {
             return List.of();
         }
         boolean showsFailure = cell.status() != CellStatus.VALID && cell.status() != CellStatus.UNKNOWN;

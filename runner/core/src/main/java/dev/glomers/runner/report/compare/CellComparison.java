@@ -5,9 +5,11 @@ import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.EvidenceExpectation;
 import dev.glomers.runner.archive.Grade;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.ReplayRecord;
-import dev.glomers.runner.report.effects.MetricChange.Outcome;
+import dev.glomers.runner.report.effects.MetricChange;
 import dev.glomers.runner.report.format.Axes;
+import dev.glomers.runner.report.format.StatusMark;
 import dev.glomers.runner.support.statistics.PassRate;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +29,12 @@ record CellComparison(CellGroup base, CellGroup other) {
             return group.passRate().ofTotal();
         }
         CellRecord cell = group.first();
+        if (cell.status() == CellStatus.VALID && cell.outcome() == Outcome.UNFINISHED) {
+            return cell.status().label() + ", unfinished";
+        }
+        if (cell.status() == CellStatus.UNKNOWN && cell.showsBrokenNodes()) {
+            return cell.status().label() + ", " + StatusMark.DOWN.meaning();
+        }
         if (EvidenceExpectation.isMissedBy(cell)) {
             return cell.status().label() + ", inconclusive";
         }
@@ -94,10 +102,16 @@ record CellComparison(CellGroup base, CellGroup other) {
         }
         PassRate before = base.passRate();
         PassRate after = other.passRate();
+        // The tests that are left may be those that would fail.
+        if (after.fraction() > before.fraction()
+                && other.cells().stream().anyMatch(test -> test.outcome() == Outcome.UNFINISHED)) {
+            return Judgement.NOT_JUDGED;
+        }
         if (isPlainFlip(base, other)
                 || isPlainFlip(other, base)
                 || before.pValue(after) <= criteria.among(among).errorRate()) {
-            return criteria.judgement(after.fraction() < before.fraction() ? Outcome.WORSE : Outcome.BETTER);
+            return criteria.judgement(
+                    after.fraction() < before.fraction() ? MetricChange.Outcome.WORSE : MetricChange.Outcome.BETTER);
         }
         return before.hasFailures() || criteria.comparesEngines() ? Judgement.UNDECIDED : Judgement.NEW_FAILURE;
     }

@@ -4,6 +4,7 @@ import dev.glomers.checkers.drawing.CellReference;
 import dev.glomers.checkers.drawing.Chart;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.Run;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +48,7 @@ public record ComparisonPage(ComparisonReport report, CellLinks links) {
     private RunLinks tests(String title, Run run, CellGroup group) {
         List<Link> tests = new ArrayList<>();
         for (CellRecord test : group.cells()) {
-            String sign = CellGroup.wasTried(test) && !CellGroup.passes(test) ? "✗ " : "";
+            String sign = test.wasJudged() && test.outcome() == Outcome.FAILED ? "✗ " : "";
             tests.add(new Link(sign + "test " + (tests.size() + 1), links.to(run, test)));
         }
         return new RunLinks(title, tests);

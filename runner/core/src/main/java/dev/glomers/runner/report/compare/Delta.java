@@ -2,11 +2,12 @@ package dev.glomers.runner.report.compare;
 
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.report.compare.Comparability.Obstacle;
 import dev.glomers.runner.report.effects.Contrast;
 import java.util.Optional;
 
-/** One metric of one setting in two runs. Tests that other programs disturbed count only if there are no others. */
+/** One metric of one setting in two runs. Tests that other programs disturbed count only if there are no others, and unfinished ones never. */
 record Delta(CellComparison cell, Metric metric, Contrast samples, Obstacle obstacle) {
     /** Empty if one of the runs does not have the metric. */
     static Optional<Delta> of(CellComparison cell, Metric metric, Comparability runs) {
@@ -18,7 +19,9 @@ record Delta(CellComparison cell, Metric metric, Contrast samples, Obstacle obst
     }
 
     static CellGroup judged(CellGroup group) {
-        return group.undisturbed().orElse(group);
+        return new CellGroup(group.undisturbed().orElse(group).cells().stream()
+                .filter(test -> test.outcome() != Outcome.UNFINISHED)
+                .toList());
     }
 
     boolean isComparable() {

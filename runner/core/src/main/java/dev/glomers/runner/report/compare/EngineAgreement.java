@@ -3,6 +3,7 @@ package dev.glomers.runner.report.compare;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.effects.ChangeRule;
 import dev.glomers.runner.report.format.Numbers;
@@ -48,8 +49,11 @@ record EngineAgreement(RunComparison run, int tests, List<Difference> otherVerdi
                 run.settings().filter(EngineAgreement::counts).toList());
     }
 
+    /** An unknown verdict decides nothing about the node, but the engines can still differ in it. */
     private static List<CellRecord> tried(CellGroup group) {
-        return group.cells().stream().filter(CellGroup::wasTried).toList();
+        return group.cells().stream()
+                .filter(test -> test.wasJudged() || test.status() == CellStatus.UNKNOWN)
+                .toList();
     }
 
     /** Whether the means are steady enough to be compared without an interval. */

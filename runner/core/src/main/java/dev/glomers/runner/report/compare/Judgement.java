@@ -16,7 +16,7 @@ public enum Judgement implements Labeled {
     NEGLIGIBLE(" ", "negligible"),
     /** The harness or the clock explains the difference. */
     NOT_COMPARABLE(" ", "not comparable"),
-    /** One of the runs did not run the cell, or the machine was busy. */
+    /** In one of the runs, the cell is unfinished or undecided. */
     NOT_JUDGED(" ", "not judged"),
     SAME(" ", "same");
 

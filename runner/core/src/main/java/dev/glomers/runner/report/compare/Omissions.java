@@ -1,9 +1,10 @@
 package dev.glomers.runner.report.compare;
 
-import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -22,7 +23,7 @@ record Omissions(List<String> gaps, List<String> remarks) {
                 .filter(Omissions::lacksResults)
                 .map(CellComparison::cell)
                 .toList();
-        add(gaps, "Results are missing, because tests did not run or the machine was busy: ", untested);
+        add(gaps, "Results are missing, because tests are unfinished or undecided:  ", untested);
         if (run.deltas().noneMatch(Delta::isComparable)) {
             gaps.add("No metric could be compared.");
         } else if (!metrics.equals(ComparisonReport.USUAL_METRICS)) {
@@ -43,15 +44,26 @@ record Omissions(List<String> gaps, List<String> remarks) {
         }
     }
 
-    /** The run needs all the tests that it has planned, and the base at least one. */
+    /**
+     * The run needs all the tests that it has planned, and the base at least one. The same seeds leave the same tests
+     * undecided in both, so only further ones are a gap.
+     */
     private static boolean lacksResults(CellComparison cell) {
         List<CellRecord> before = cell.base().cells();
         List<CellRecord> after = cell.other().cells();
         boolean hasNoNode = Stream.concat(before.stream(), after.stream())
                 .allMatch(test -> test.status() == CellStatus.NOT_HANDED_IN);
         return !hasNoNode
-                && (before.stream().noneMatch(CellGroup::wasTried)
-                        || !after.stream().allMatch(CellGroup::wasTried));
+                && (cell.base().passRate().isEmpty()
+                        || cell.other().passRate().isEmpty()
+                        || after.stream()
+                                .anyMatch(
+                                        test -> test.outcome() == Outcome.UNFINISHED || test.grade() == Grade.DISTURBED)
+                        || unjudged(after) > unjudged(before));
+    }
+
+    private static long unjudged(List<CellRecord> tests) {
+        return tests.stream().filter(test -> !test.wasJudged()).count();
     }
 
     private static List<String> neverCompared(RunComparison run, List<Metric> metrics) {

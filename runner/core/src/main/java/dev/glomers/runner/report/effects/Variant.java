@@ -4,6 +4,7 @@ import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.report.format.Axes;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,8 +46,10 @@ public record Variant(String label, List<CellRecord> cells) {
         return parameters;
     }
 
-    /** Whether a cell's metrics count. A node that gives wrong answers, or runs on a busy machine, says nothing about costs. */
+    /** Whether a cell's metrics count. A node that gives wrong answers, may yet be found to, or runs on a busy machine, says nothing about costs. */
     public static boolean isMeasured(CellRecord cell) {
-        return cell.status() == CellStatus.VALID && cell.grade() != Grade.DISTURBED;
+        return cell.status() == CellStatus.VALID
+                && cell.grade() != Grade.DISTURBED
+                && cell.outcome() != Outcome.UNFINISHED;
     }
 }

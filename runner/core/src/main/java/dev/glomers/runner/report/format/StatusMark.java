@@ -2,22 +2,25 @@ package dev.glomers.runner.report.format;
 
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
-import dev.glomers.runner.archive.EvidenceExpectation;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Labeled;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.ReplayRecord;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
-/** The status and the grade of a cell as a sign. */
+/** The {@link Outcome} of a cell and its reason, as a sign. */
 public enum StatusMark implements Labeled {
     GOOD("✓", "as expected"),
     EXPECTED("⊗", "failed, as the experiment expects"),
     OVER("▲", "valid, but beyond a limit"),
     DISTURBED("≈", "valid; beyond a limit, but the machine was too busy to judge it"),
     BAD("✗", "invalid"),
+    DOWN("✗", "nodes did not serve"),
     UNSURE("?", "unknown"),
+    UNFINISHED("…", "valid so far, but unfinished"),
     BROKEN("!", "crashed, timed out or unreadable"),
     UNBUILT("∅", "not built"),
     MISSING("·", "not handed in"),
@@ -40,22 +43,30 @@ public enum StatusMark implements Labeled {
         return meaning;
     }
 
+    /** The class in the style sheets, which some marks share. */
+    @Override
+    public String label() {
+        return switch (this) {
+            case DOWN -> BAD.label();
+            case UNFINISHED -> UNSURE.label();
+            default -> Labeled.super.label();
+        };
+    }
+
     public static StatusMark of(CellRecord cell) {
-        if (cell.grade() == Grade.MET) {
+        Outcome outcome = cell.outcome();
+        if (outcome == Outcome.PASSED) {
             return cell.status() == CellStatus.VALID ? GOOD : EXPECTED;
         }
         return switch (cell.status()) {
             case VALID ->
-                switch (cell.grade()) {
-                    case MISSED ->
-                        EvidenceExpectation.isMissedBy(cell) || ReplayRecord.isExpectationMissedBy(cell)
-                                ? UNSURE
-                                : OVER;
-                    case DISTURBED -> DISTURBED;
-                    case MET, NONE -> GOOD;
+                switch (outcome) {
+                    case UNFINISHED -> UNFINISHED;
+                    case UNDECIDED -> cell.grade() == Grade.DISTURBED ? DISTURBED : UNSURE;
+                    case PASSED, FAILED -> ReplayRecord.isExpectationMissedBy(cell) ? UNSURE : OVER;
                 };
             case INVALID, HUNG -> BAD;
-            case UNKNOWN -> UNSURE;
+            case UNKNOWN -> cell.showsBrokenNodes() ? DOWN : UNSURE;
             case CRASHED, OUT_OF_MEMORY, TIMED_OUT, UNREADABLE -> BROKEN;
             case NOT_BUILT -> UNBUILT;
             case NOT_HANDED_IN -> MISSING;
@@ -69,15 +80,14 @@ public enum StatusMark implements Labeled {
         return marks;
     }
 
-    /** The common mark of several cells: {@link #BAD} if one of them is, else the first one that is not as expected. */
+    /** The common mark of several cells: {@link #BAD} or {@link #DOWN} if one of them is, else the first one that is not as expected. */
     public static StatusMark ofAll(List<CellRecord> cells) {
         List<StatusMark> marks = cells.stream().map(StatusMark::of).toList();
-        return marks.contains(BAD)
-                ? BAD
-                : marks.stream()
-                        .filter(mark -> !mark.isAsExpected())
-                        .findFirst()
-                        .orElse(marks.contains(EXPECTED) ? EXPECTED : GOOD);
+        return Stream.concat(
+                        Stream.of(BAD, DOWN).filter(marks::contains),
+                        marks.stream().filter(mark -> !mark.isAsExpected()))
+                .findFirst()
+                .orElse(marks.contains(EXPECTED) ? EXPECTED : GOOD);
     }
 
     public boolean isAsExpected() {

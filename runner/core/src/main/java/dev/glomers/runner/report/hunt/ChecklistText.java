@@ -13,6 +13,7 @@ import dev.glomers.runner.archive.HuntItem.Status;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.HuntScope;
 import dev.glomers.runner.archive.HuntVerdict;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.report.format.SafeText;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -73,7 +74,7 @@ public record ChecklistText(HuntRecord hunt, HuntVerdict verdict) {
 
     /** Only a pass raises the question whether the workload would have noticed a loss. */
     public Optional<ControlRecord> control() {
-        return verdict.result() == HuntVerdict.Result.PASSED ? ControlRecord.of(hunt) : Optional.empty();
+        return verdict.outcome() == Outcome.PASSED ? ControlRecord.of(hunt) : Optional.empty();
     }
 
     /** How many of the API's writing operations are tested, and up to so many of the others for each cause. */
@@ -89,9 +90,9 @@ public record ChecklistText(HuntRecord hunt, HuntVerdict verdict) {
     /** What lets a hunt with untested writes pass, or what a pass with kills alone lacks. */
     public Optional<Edit> edit() {
         HuntScope scope = hunt.manifest().scope();
-        Edit edit = switch (verdict.result()) {
+        Edit edit = switch (verdict.outcome()) {
             case FAILED -> new Edit("", "");
-            case UNDECIDED ->
+            case UNDECIDED, UNFINISHED ->
                 new Edit(scope.coverage().howToAccept(), scope.coverage().acceptance());
             case PASSED ->
                 new Edit(

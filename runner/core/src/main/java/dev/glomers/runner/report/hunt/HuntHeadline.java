@@ -4,7 +4,6 @@ import dev.glomers.checkers.text.Plural;
 import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.HuntManifest;
 import dev.glomers.runner.archive.HuntRecord;
-import dev.glomers.runner.archive.HuntVerdict;
 import dev.glomers.runner.archive.RunManifest;
 import java.util.List;
 
@@ -14,10 +13,10 @@ public record HuntHeadline(HuntRecord hunt) {
     public static final int PATIENCE = 50;
 
     public String sign() {
-        return switch (hunt.verdict().result()) {
+        return switch (hunt.verdict().outcome()) {
             case PASSED -> "✓";
             case FAILED -> "✗";
-            case UNDECIDED -> "?";
+            case UNDECIDED, UNFINISHED -> "?";
         };
     }
 
@@ -27,7 +26,7 @@ public record HuntHeadline(HuntRecord hunt) {
         int failed = hunt.news().stream().mapToInt(hunt::count).sum();
         String found =
                 news == 0 ? "Nothing new in " : Plural.of(news, "failure") + " in " + UnitFormat.count(failed) + " of ";
-        String undecided = hunt.verdict().result() == HuntVerdict.Result.UNDECIDED ? "Not decided. " : "";
+        String undecided = hunt.verdict().outcome().isDecided() ? "" : "Not decided. ";
         String tests = found + Plural.of(hunt.testCount(), "test") + "; " + whyStopped() + ". ";
         return (undecided + tests + hunt.evidence().describe()).strip();
     }

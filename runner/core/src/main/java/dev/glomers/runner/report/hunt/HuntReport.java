@@ -122,10 +122,10 @@ public record HuntReport(
 
     /** The class of the headline's sign. */
     public String style() {
-        return switch (hunt.verdict().result()) {
+        return switch (hunt.verdict().outcome()) {
             case PASSED -> "good";
             case FAILED -> "bad";
-            case UNDECIDED -> "absent";
+            case UNDECIDED, UNFINISHED -> "absent";
         };
     }
 

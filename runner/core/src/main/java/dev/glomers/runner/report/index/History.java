@@ -55,7 +55,7 @@ public record History(List<Entry> runs) {
         }
 
         public boolean hasFailed(String configuration) {
-            return repeats(configuration).stream().anyMatch(Alternative::hasFailed);
+            return repeats(configuration).stream().anyMatch(CellRecord::showsBrokenNodes);
         }
 
         /** The values that are judged, or else what the failed tests have measured. */

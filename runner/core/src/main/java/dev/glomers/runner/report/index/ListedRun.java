@@ -1,8 +1,8 @@
 package dev.glomers.runner.report.index;
 
-import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.HarnessKind;
 import dev.glomers.runner.archive.IfReadable;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.ProgramFates;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunSummary;
@@ -37,7 +37,7 @@ public record ListedRun(Path directory, String address, String link, RunTable ta
     }
 
     public boolean isComplete() {
-        return summary().end() != null && table.count("status", CellStatus.NOT_RUN.label()) == 0;
+        return summary().end() != null && table.count(Outcome.UNFINISHED) == 0;
     }
 
     /** Empty if the manifest is damaged. */

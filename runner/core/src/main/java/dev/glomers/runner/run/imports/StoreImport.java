@@ -232,7 +232,9 @@ public record StoreImport(String experiment, List<Cell> cells, List<String> left
                         null,
                         null,
                         null,
-                        result.test().faultEffects().all())
+                        result.test().faultEffects().all(),
+                        null)
+                .withBlame(result.test().areNodesToBlame())
                 .withBasis(result.test().basis())
                 .withStatedVerdict(result.stated());
         if (PackedStore.isFor(record)) {

@@ -68,7 +68,8 @@ final class DockerRunCommandTest {
                 null,
                 null,
                 null,
-                List.of());
+                List.of(),
+                null);
         return RerunCommands.of(cell, manifest, Path.of("/results/echo/1")).stream()
                 .filter(way -> (way.glomers() + way.harness()).contains("docker run"))
                 .toList();

@@ -80,7 +80,8 @@ final class RerunCommandsTest {
                 null,
                 null,
                 null,
-                List.of());
+                List.of(),
+                null);
     }
 
     private static String harness(List<RerunCommands> ways, String engine) {

@@ -1,8 +1,8 @@
 package dev.glomers.runner.search.bisect;
 
 import dev.glomers.runner.archive.Archive;
-import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.IfReadable;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.Git;
@@ -79,7 +79,7 @@ public record Revisions(String good, String goodCommit, String bad, String badCo
     private static boolean hasPassed(Path run, Set<String> cells) {
         return IfReadable.get(() -> Archive.read(run)).stream()
                         .flatMap(read -> read.cells().stream())
-                        .filter(cell -> cells.contains(cell.id()) && cell.grade() == Grade.MET)
+                        .filter(cell -> cells.contains(cell.id()) && cell.outcome() == Outcome.PASSED)
                         .count()
                 == cells.size();
     }

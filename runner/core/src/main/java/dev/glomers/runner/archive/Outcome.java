@@ -1,0 +1,65 @@
+package dev.glomers.runner.archive;
+
+import dev.glomers.runner.archive.CellRecord.ExpectationResult;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What a test, a configuration, a run or a hunt amounts to. Exit codes, screens, reports and comparisons all ask this
+ * type, because a status and a grade alone mislead: a valid test may still owe its search for races, and an unknown one
+ * may have had bad luck or a dead node. It is derived, and not stored, so that earlier archives have it too.
+ *
+ * <p>The worst constant comes last.
+ */
+public enum Outcome implements Labeled {
+    PASSED,
+    /** It has ended, but speaks neither for nor against the nodes. */
+    UNDECIDED,
+    /** Work is left, which {@code --resume} does. */
+    UNFINISHED,
+    FAILED;
+
+    /**
+     * The outcome of a test that has been through all of its steps. Without expectations, it passes if it is valid.
+     *
+     * @param measured the labels of the metrics that have a value
+     * @param isInconclusive whether the test lacks a verdict for a reason for which the nodes are not to blame
+     */
+    public static Outcome of(
+            CellStatus status,
+            Grade grade,
+            List<ExpectationResult> expectations,
+            Set<String> measured,
+            boolean isInconclusive) {
+        return switch (grade) {
+            case MET -> PASSED;
+            case DISTURBED -> UNDECIDED;
+            case NONE -> status == CellStatus.VALID ? PASSED : isInconclusive ? UNDECIDED : FAILED;
+            case MISSED -> ofMisses(expectations, measured, isInconclusive);
+        };
+    }
+
+    /** A missing verdict or second run decides nothing, but it excuses no limit that was measured and missed. */
+    private static Outcome ofMisses(
+            List<ExpectationResult> expectations, Set<String> measured, boolean isInconclusive) {
+        List<ExpectationResult> misses =
+                expectations.stream().filter(each -> !each.met()).toList();
+        if (!isInconclusive) {
+            return misses.equals(List.of(ReplayRecord.NO_SECOND_RUN)) ? UNDECIDED : FAILED;
+        }
+        boolean isAnyProven = misses.stream()
+                .anyMatch(miss -> measured.contains(miss.metric()) || miss.equals(ReplayRecord.OTHER_SECOND_RUN));
+        return isAnyProven ? FAILED : UNDECIDED;
+    }
+
+    /** The worst of several outcomes. Without any, nothing is decided. */
+    public static Outcome worst(Collection<Outcome> outcomes) {
+        return outcomes.stream().max(Comparator.naturalOrder()).orElse(UNDECIDED);
+    }
+
+    public boolean isDecided() {
+        return this == PASSED || this == FAILED;
+    }
+}
