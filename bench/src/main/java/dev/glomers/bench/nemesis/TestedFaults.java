@@ -133,17 +133,16 @@ public final class TestedFaults {
                 true);
     }
 
-    /** Names a victim that ignored its clients after the restart. Then the node is the likely cause, and not the schedule. */
+    /** Names a victim that has left requests unanswered since its kill. Advice about the schedule would hide that it may be dead. */
     private Optional<Missed> explainSilentVictim(VictimWork work) {
         for (Op kill : ops) {
             for (String node :
                     FaultHits.count(Fault.KILL, kill) > 0 ? FaultHits.nodesHit(Fault.KILL, kill) : List.<String>of()) {
-                long unanswered = work.precedes(kill, node) ? work.unansweredAfterRestart(kill, node, ops) : 0;
+                long unanswered = work.precedes(kill, node) ? work.unansweredAfter(kill, node) : 0;
                 if (unanswered > 0) {
                     Sentences why = Sentences.withHint(
-                            "Node " + node + " served no request after its kill and restart: "
-                                    + Plural.of(unanswered, "request")
-                                    + " timed out, and the test ended too early to tell whether it is dead or slow",
+                            "Node " + node + " served no request after its kill: " + Plural.of(unanswered, "request")
+                                    + " timed out, and the test ended too early to tell whether the node recovers",
                             "read the log of " + node + ", or test for longer");
                     return Optional.of(new Missed(Fault.KILL.label(), why, true));
                 }

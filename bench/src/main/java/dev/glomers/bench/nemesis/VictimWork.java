@@ -74,15 +74,10 @@ final class VictimWork {
         return workOf(node).firstEnd < kill.index();
     }
 
-    /** How many requests to the node began after a restart, and timed out or never ended. */
-    long unansweredAfterRestart(Op kill, String node, List<Op> nemesisOps) {
-        int restart = nemesisOps.stream()
-                .filter(op -> op.index() > kill.index() && NodeResults.isUpAfter(op, node))
-                .mapToInt(Op::index)
-                .findFirst()
-                .orElse(Integer.MAX_VALUE);
+    /** How many requests to the node began after the kill, and timed out or never ended. */
+    long unansweredAfter(Op kill, String node) {
         return history.clientOps()
-                .filter(op -> areNodesKnown && op.type() == OpType.INVOKE && op.index() > restart)
+                .filter(op -> areNodesKnown && op.type() == OpType.INVOKE && op.index() > kill.index())
                 .filter(op -> clients.nodeOfProcess(op.process()).equals(node))
                 .filter(op -> history.completion(op).map(Timeouts::timedOut).orElse(true))
                 .count();

@@ -148,7 +148,17 @@ public record TestResult(
      * unknown test has had bad luck, or was too hard for its checkers.
      */
     public boolean areNodesToBlame() {
-        return status() == Status.UNKNOWN && (lastingGap().isPresent() || (has(Kind.MISSING_EVIDENCE) && hasGrounds()));
+        return status() == Status.UNKNOWN
+                && (lastingGap().isPresent() || (has(Kind.MISSING_EVIDENCE) && hasGrounds()) || hasDeadNode());
+    }
+
+    /** If all nodes stay dead, the only gap is that of the final reads, which a high latency can cause too. */
+    private boolean hasDeadNode() {
+        return !evidence.gaps().isEmpty()
+                && !evidence.areServers()
+                && evidence.muted().isEmpty()
+                && scene.flatMap(known -> new DeadNodes(known, known.nodes()).gap())
+                        .isPresent();
     }
 
     /** A gap in the evidence for which faults and load are no excuse, since they had ended by then or cannot cause it. */

@@ -176,7 +176,10 @@ final class OneOutcomeTest {
 
         Printed merged = glomers("merge", shard.directory());
 
-        ExitCode expected = ending.outcome == Outcome.UNFINISHED ? ExitCode.BAD_INPUT : ending.exitCode();
+        boolean isUnfinished = ending.outcome == Outcome.UNFINISHED;
+        ExitCode expected = isUnfinished && ending != Ending.FAILED_ENGINE ? ExitCode.BAD_INPUT : ending.exitCode();
         assertEquals(expected.code(), merged.exitCode(), merged::toString);
+        assertEquals(
+                isUnfinished, Archive.open(directory.resolve("results")).runs().isEmpty());
     }
 }

@@ -94,7 +94,7 @@ final class OneVerdictIT {
         /** The test ends before its fault begins. */
         MISSED_FAULT(CellStatus.UNKNOWN, "none", ", nemesis: kill, nemesis-warmup: 60", 4),
         /** The node is muted before the final reads. */
-        MISSING_EVIDENCE(CellStatus.UNKNOWN, "babble", "", 4),
+        MISSING_EVIDENCE(CellStatus.UNKNOWN, "babble", "", 1),
         HUNG(CellStatus.HUNG, "deadlock", "", 1),
         CRASHED(CellStatus.CRASHED, "crash", "", 1),
         MISSED_LIMIT(CellStatus.VALID, "none", "", 1);
@@ -102,13 +102,13 @@ final class OneVerdictIT {
         private final CellStatus status;
         private final String bug;
         private final String options;
-        private final int exitCodeOfTest;
+        private final int exitCode;
 
-        Ending(CellStatus status, String bug, String options, int exitCodeOfTest) {
+        Ending(CellStatus status, String bug, String options, int exitCode) {
             this.status = status;
             this.bug = bug;
             this.options = options;
-            this.exitCodeOfTest = exitCodeOfTest;
+            this.exitCode = exitCode;
         }
     }
 
@@ -206,7 +206,7 @@ final class OneVerdictIT {
         CellRecord cell = Archive.read(runs.get(0).resolveSibling("")).cells().get(0);
 
         expect(ending.status, cell.status(), "run", printed);
-        expect(ending == Ending.VALID ? 0 : 1, printed.exitCode(), "run", printed);
+        expect(ending.exitCode, printed.exitCode(), "run", printed);
         follow("run", printed);
         return cell.explanation();
     }
@@ -215,7 +215,7 @@ final class OneVerdictIT {
     private void test(String explanationOfCell) throws Exception {
         Printed printed = glomers.run(List.of("test", "counter.yaml", "--seed", "1"));
         expectHeadline("test", printed);
-        expect(ending.exitCodeOfTest, printed.exitCode(), "test", printed);
+        expect(ending.exitCode, printed.exitCode(), "test", printed);
         Path store = directory.resolve("results/tests/store/latest").toRealPath();
         follow("test", printed);
 
@@ -247,7 +247,7 @@ final class OneVerdictIT {
         // A hunt reports a fault that never took effect as its own shortcoming, and not as a failure of the nodes.
         boolean isFailure = ending != Ending.VALID && ending != Ending.MISSED_FAULT;
         expect(isFailure ? List.of(ending.status.label()) : List.of(), statuses, "hunt", printed);
-        expect(isFailure ? 1 : ending == Ending.VALID ? 0 : 4, printed.exitCode(), "hunt", printed);
+        expect(ending.exitCode, printed.exitCode(), "hunt", printed);
         expect(ending == Ending.MISSED_FAULT, printed.out().contains("Not decided for "), "hunt", printed);
         follow("hunt", printed);
     }

@@ -102,9 +102,9 @@ final class OutcomeCasesIT {
     void aTestThatIsTooShortToProveANodeDeadNamesThatNode() throws IOException {
         needs(Need.VIRTUAL_TIME, Need.PYTHON);
 
-        Printed printed = Printed.by("run", kills("doomed", 16, 1), "--seed=7", "--engine=embedded", results());
+        Printed printed = Printed.by("run", kills("chatty, doomed", 12, 1), "--seed=7", "--engine=embedded", results());
 
-        CellRecord cell = onlyRun().cells().get(0);
+        CellRecord cell = onlyRun().cells().get(1);
         assertEquals(Outcome.UNDECIDED, cell.outcome(), printed::toString);
         assertTrue(cell.explanation().matches("(?s).*Node n\\d served no request after.*"), cell::explanation);
         assertFalse(cell.explanation().contains("nemesis-interval"), cell::explanation);

@@ -139,7 +139,8 @@ class ReleasedArchivesIT {
     /** Removes the lines that say where to look next, and the reason of an expected failure, which releases differ in. */
     private static String withoutHints(String screen) {
         return screen.replaceAll(
-                "(?m)^(Next: |Report: | read results/|wrong-as-expected: The test is invalid, as expected).*\\n", "");
+                "(?m)^(Next: |To finish the run: |Report: | read results/|wrong-as-expected: The test is invalid, as expected).*\\n",
+                "");
     }
 
     private static String withoutWidths(String text) {

@@ -41,7 +41,7 @@ public record Merge(List<Divided> shards, List<String> passedOver, List<String> 
 
         private static Divided of(Run run, Shard shard) {
             long owed = run.count(Outcome.UNFINISHED);
-            String lack = "without %s of its %s tests, which are unfinished\n    expected all of them"
+            String lack = "without %s of its %s tests\n    expected all of them to be finished"
                     .formatted(owed, run.cells().size());
             List<String> cells = run.cells().stream().map(CellRecord::id).toList();
             return new Divided(run.directory(), run.manifest(), shard, null, owed == 0 ? "" : lack, cells);
@@ -149,6 +149,14 @@ public record Merge(List<Divided> shards, List<String> passedOver, List<String> 
             problems.addAll(gaps(shards, kind));
         }
         return new Merge(shards, passedOver, problems);
+    }
+
+    /** Whether a shard is unfinished because of its engine, so that the command line is not at fault. */
+    public boolean hasEngineFailed() {
+        return shards.stream()
+                .filter(shard -> shard.hunt() == null)
+                .flatMap(shard -> Archive.read(shard.directory()).cells().stream())
+                .anyMatch(CellRecord::hasEngineFailed);
     }
 
     /** Parts that are missing, or in two shards. */

@@ -93,14 +93,15 @@ public record NodeTable(List<Challenge> challenges, List<Row> rows) {
 
     private static PassRate rateOf(List<ChallengeResult> slots) {
         return new PassRate(
-                (int) slots.stream().filter(ChallengeResult::isPassed).count(), (int) slots.stream()
-                        .filter(slot -> !slot.rate().isEmpty() || slot.isOpen())
-                        .count());
+                (int) slots.stream().filter(ChallengeResult::isPassed).count(),
+                (int) slots.stream().filter(slot -> !slot.rate().isEmpty()).count());
     }
 
-    /** The nodes that passed all of their judged challenges. */
+    /** The nodes that passed all of their judged challenges, and have none that is still open. */
     public long perfect() {
-        return rows.stream().filter(row -> row.rate().isPerfect()).count();
+        return rows.stream()
+                .filter(row -> row.rate().isPerfect() && row.slots().stream().noneMatch(ChallengeResult::isOpen))
+                .count();
     }
 
     /** {@code 4 of 30 nodes passed all that they handed in.} */

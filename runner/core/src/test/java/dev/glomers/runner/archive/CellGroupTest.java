@@ -20,7 +20,7 @@ final class CellGroupTest {
     private static CellRecord ended(int seed, CellStatus status) {
         return SampleCells.at(Map.of("seed", Integer.toString(seed)))
                 .expectValid()
-                .ended(status, null, "")
+                .ended(status, 1, "")
                 .record();
     }
 

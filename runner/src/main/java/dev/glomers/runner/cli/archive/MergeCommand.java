@@ -58,7 +58,8 @@ public final class MergeCommand extends ArchiveCommand {
         }
         Merge merge = Merge.of(runs.isEmpty() ? hunts : runs);
         if (!merge.problems().isEmpty()) {
-            throw new UserError(String.join("\n", merge.problems()) + "\nNothing was written.");
+            String message = String.join("\n", merge.problems()) + "\nNothing was written.";
+            throw merge.hasEngineFailed() ? UserError.ofMachine(message) : new UserError(message);
         }
         merge.passedOver().forEach(line -> out().println("skipped: " + Terminal.printable(line)));
         Path merged = merge.into(archive.open());
