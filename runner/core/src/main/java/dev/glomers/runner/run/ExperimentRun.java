@@ -89,7 +89,12 @@ public final class ExperimentRun {
         try (NodeBuilds builds = new NodeBuilds(writer.directory(), writer::addProvenance, stopSwitch, events)) {
             List<Cell> virtual = new ArrayList<>();
             List<Cell> real = new ArrayList<>();
-            for (Cell cell : builds.readyFor(engine, cells, fates -> fates.addTo(writer))) {
+            List<Cell> built = builds.readyFor(engine, cells, fates -> fates.addTo(writer));
+            if (stopSwitch.isStopped()) {
+                // Ctrl-C also kills a build, whose failure then says nothing about the node.
+                return;
+            }
+            for (Cell cell : built) {
                 if (cell.node() instanceof NodeSpec.Missing missing) {
                     skip(cell, missing);
                 } else {
