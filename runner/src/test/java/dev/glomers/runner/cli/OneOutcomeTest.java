@@ -59,7 +59,11 @@ final class OneOutcomeTest {
         }
 
         ExitCode exitCode() {
-            return this == FAILED_ENGINE ? ExitCode.ENGINE_FAILED : ExitCode.of(outcome);
+            return switch (this) {
+                case FAILED_ENGINE -> ExitCode.ENGINE_FAILED;
+                case BAD_LUCK -> ExitCode.MISSED;
+                default -> ExitCode.of(outcome);
+            };
         }
     }
 
@@ -177,7 +181,7 @@ final class OneOutcomeTest {
         Printed merged = glomers("merge", shard.directory());
 
         boolean isUnfinished = ending.outcome == Outcome.UNFINISHED;
-        ExitCode expected = isUnfinished && ending != Ending.FAILED_ENGINE ? ExitCode.BAD_INPUT : ending.exitCode();
+        ExitCode expected = ending == Ending.NOT_RUN ? ExitCode.BAD_INPUT : ending.exitCode();
         assertEquals(expected.code(), merged.exitCode(), merged::toString);
         assertEquals(
                 isUnfinished, Archive.open(directory.resolve("results")).runs().isEmpty());

@@ -128,7 +128,7 @@ final class OutcomeCasesIT {
         assertEquals(Outcome.UNFINISHED, shard.outcome());
         assertTrue(screen.contains("--resume"), screen);
         Printed merged = Printed.by("merge", shard.directory().toString(), "--results=" + directory.resolve("merged"));
-        assertEquals(ExitCode.BAD_INPUT.code(), merged.exitCode(), merged::toString);
+        assertEquals(ExitCode.NOT_JUDGED.code(), merged.exitCode(), merged::toString);
     }
 
     @Test

@@ -151,12 +151,18 @@ public record Merge(List<Divided> shards, List<String> passedOver, List<String> 
         return new Merge(shards, passedOver, problems);
     }
 
-    /** Whether a shard is unfinished because of its engine, so that the command line is not at fault. */
-    public boolean hasEngineFailed() {
-        return shards.stream()
-                .filter(shard -> shard.hunt() == null)
-                .flatMap(shard -> Archive.read(shard.directory()).cells().stream())
-                .anyMatch(CellRecord::hasEngineFailed);
+    /**
+     * The shards whose tests have all begun, and of which some are unfinished, if these are the only problems. The command
+     * line is not at fault then.
+     */
+    public List<Run> unfinishedShards() {
+        List<Run> unfinished = shards.stream()
+                .filter(shard -> shard.hunt() == null && !shard.lack().isEmpty())
+                .map(shard -> Archive.read(shard.directory()))
+                .filter(run -> run.cells().stream()
+                        .noneMatch(cell -> cell.status() == CellStatus.NOT_RUN || cell.status() == CellStatus.UNREADABLE))
+                .toList();
+        return unfinished.size() == problems.size() ? unfinished : List.of();
     }
 
     /** Parts that are missing, or in two shards. */

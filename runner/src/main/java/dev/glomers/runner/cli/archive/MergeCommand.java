@@ -59,7 +59,13 @@ public final class MergeCommand extends ArchiveCommand {
         Merge merge = Merge.of(runs.isEmpty() ? hunts : runs);
         if (!merge.problems().isEmpty()) {
             String message = String.join("\n", merge.problems()) + "\nNothing was written.";
-            throw merge.hasEngineFailed() ? UserError.ofMachine(message) : new UserError(message);
+            List<Run> unfinished = merge.unfinishedShards();
+            if (unfinished.isEmpty()) {
+                throw new UserError(message);
+            }
+            err().println(Terminal.multiline(message));
+            boolean hasEngineFailed = unfinished.stream().anyMatch(run -> ExitCode.of(run) == ExitCode.ENGINE_FAILED);
+            return hasEngineFailed ? ExitCode.ENGINE_FAILED : ExitCode.NOT_JUDGED;
         }
         merge.passedOver().forEach(line -> out().println("skipped: " + Terminal.printable(line)));
         Path merged = merge.into(archive.open());

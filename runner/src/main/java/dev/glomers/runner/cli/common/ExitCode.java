@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.common;
 
+import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.Outcome;
@@ -13,7 +14,7 @@ public enum ExitCode {
     MET(0, "The command succeeded, and everything that it judged has passed."),
     MISSED(
             1,
-            "A test failed, a history is invalid, a hunt found a new"
+            "A test failed or missed its expectations, a history is invalid, a hunt found a new"
                     + " failure, or a comparison with a threshold found a regression."),
     BAD_INPUT(2, "The command line or an input file is wrong."),
     ENGINE_FAILED(
@@ -58,7 +59,11 @@ public enum ExitCode {
     }
 
     public static ExitCode of(Run run) {
-        return run.cells().stream().anyMatch(CellRecord::hasEngineFailed) ? ENGINE_FAILED : of(run.outcome());
+        if (run.cells().stream().anyMatch(CellRecord::hasEngineFailed)) {
+            return ENGINE_FAILED;
+        }
+        // Scripts rely on this code for any missed expectation, also that of an undecided test.
+        return run.cells().stream().anyMatch(cell -> cell.grade() == Grade.MISSED) ? MISSED : of(run.outcome());
     }
 
     public static ExitCode of(Outcome outcome) {
