@@ -221,6 +221,49 @@ final class ProgramFatesIT {
         assertEquals(ExitCode.MISSED.code(), run(false).exitCode());
     }
 
+    /** The echo imports a library, and a solution that crashes has the same file name. */
+    @ParameterizedTest
+    @CsvSource({
+        "1-echo/node.py, 4-counter/node.py",
+        "1-echo/node.py, mine/node.py",
+        "node.py, mine/node.py",
+        "lib/node.py, 4/node.py",
+        "lib/node.py, mine/node.py"
+    })
+    void aSolutionIsNoLibraryJustBecauseItHasTheNameOfOne(String library, String solution) throws IOException {
+        Files.delete(solutions.resolve("echo.py"));
+        write(library, """
+                import json, sys
+                def serve(handle):
+                    for line in sys.stdin:
+                        request = json.loads(line)
+                        body = request['body']
+                        reply = {'type': 'init_ok'} if body['type'] == 'init' else handle(body)
+                        reply['in_reply_to'] = body['msg_id']
+                        print(json.dumps({'src': request['dest'], 'dest': request['src'], 'body': reply}), flush=True)
+                """);
+        write("1-echo/main.py", """
+                #!/usr/bin/env python3
+                import sys
+                sys.path += [sys.path[0] + '/..', sys.path[0] + '/../lib']
+                from node import serve
+                serve(lambda b: dict(b, type='echo_ok') if b['type'] == 'echo' else {'type': 'error', 'code': 10})
+                """);
+        write(solution, node(COUNTER + ", 'delta'", REFUSES, new Defect("init", "undefined_name")));
+
+        assertEquals(ExitCode.MISSED.code(), run(false).exitCode());
+        assertEquals(List.of(solution), programs(Fate.BROKEN));
+    }
+
+    @Test
+    void aModuleThatCrashesAloneIsNotBrokenIfItsProgramSolvesTheChallenge() throws IOException {
+        write("counter/handlers.py", "from wire import FIELDS\nREPLY = 'add_ok'\n");
+        write("wire.py", "FIELDS = ['msg_id', 'in_reply_to']\n");
+        write("mine.py", node(COUNTER, REFUSES, new Defect("", "import counter.handlers")));
+
+        assertEquals(0, run(false).exitCode());
+    }
+
     @Test
     void aBrokenProgramWithoutATestFailsTheScreenAndTheReport() throws IOException {
         write("counter.py", node(COUNTER, REFUSES, Defect.NONE));

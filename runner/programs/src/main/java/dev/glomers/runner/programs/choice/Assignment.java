@@ -126,10 +126,22 @@ final class Assignment {
             // A library may start its loop when it is loaded, and then answers init without any handler.
             case AUXILIARY ->
                 hasFailed
-                        && ProgramName.of(Projects.plainPath(file).resolveSibling(""), file)
-                                .isOfKnownChallenge();
+                        && (ProgramName.of(Projects.plainPath(file).resolveSibling(""), file)
+                                        .isOfKnownChallenge()
+                                || isOnlyOneForItsName(program));
             case PASSED_OVER -> false;
         };
+    }
+
+    /** If its path names a workload that no other program is there for, it can't be only the library of such a program. */
+    private boolean isOnlyOneForItsName(Behaviour program) {
+        return namedWorkloads(program).stream()
+                .filter(workloads::contains)
+                .anyMatch(workload -> programs.stream()
+                        .noneMatch(other -> other.workloads().contains(workload)
+                                || other.candidate().kind() != Kind.AUXILIARY
+                                        && other.candidate().kind() != Kind.PASSED_OVER
+                                        && namedWorkloads(other).contains(workload)));
     }
 
     private Choice.Finding findingOf(Behaviour program, boolean isChosen) {

@@ -2,8 +2,13 @@ package dev.glomers.runner.programs.choice;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,16 +44,57 @@ record Imports(List<Path> files) {
     List<Path> importedBy(Path script) {
         List<Path> reached = new ArrayList<>(List.of(script));
         for (int next = 0; next < Math.min(reached.size(), MAX_IMPORTS); next++) {
-            String text = NodeEvidence.beginning(reached.get(next));
+            Path importer = reached.get(next);
+            String text = NodeEvidence.beginning(importer);
             Set<String> imported = wordsOfImports(text, IMPORT_STATEMENT);
             List<String> modules = modulesOfPackages(text);
-            reached.addAll(files.stream()
+            Map<Path, List<Path>> byModule = files.stream()
                     .filter(file ->
                             isImported(file, imported) || modules.stream().anyMatch(file::endsWith))
+                    .filter(file -> !file.equals(importer) && !areOfOtherLanguages(importer, file))
+                    .collect(Collectors.groupingBy(Imports::moduleOf, TreeMap::new, Collectors.toList()));
+            reached.addAll(byModule.values().stream()
+                    .flatMap(namesakes -> likeliest(namesakes, importer, imported))
                     .filter(file -> !reached.contains(file))
                     .toList());
         }
         return reached.subList(1, reached.size());
+    }
+
+    private static boolean areOfOtherLanguages(Path importer, Path file) {
+        return importer.toString().endsWith(".py") != file.toString().endsWith(".py")
+                && Stream.of(importer, file)
+                        .allMatch(each -> String.valueOf(each.getFileName()).contains("."));
+    }
+
+    private static Path moduleOf(Path file) {
+        boolean isPackage = String.valueOf(file.getFileName()).matches("(__init__|index)\\..*");
+        return file.subpath(Math.max(0, file.getNameCount() - (isPackage ? 2 : 1)), file.getNameCount());
+    }
+
+    /**
+     * An import means one of several files with its name: one in a directory that it names, or else the nearest, or else one
+     * that is no solution by itself. Each of the others may be a program, whose crash must not be excused.
+     */
+    private static Stream<Path> likeliest(List<Path> namesakes, Path importer, Set<String> imported) {
+        Comparator<Path> order = Comparator.<Path, Boolean>comparing(file -> isInNamedDirectory(file, imported))
+                .thenComparing(file -> sharedNames(file, importer))
+                .thenComparing(file -> importer.startsWith(file.resolveSibling("")))
+                .thenComparing(file -> !NodeEvidence.handlesChallenge(file));
+        Path best = Collections.max(namesakes, order);
+        return namesakes.stream().filter(file -> order.compare(file, best) == 0);
+    }
+
+    private static boolean isInNamedDirectory(Path file, Set<String> imported) {
+        List<String> words =
+                ProgramName.words(String.valueOf(file.resolveSibling("").getFileName()));
+        return !words.isEmpty() && imported.containsAll(words);
+    }
+
+    private static long sharedNames(Path file, Path importer) {
+        return Stream.iterate(file.getParent(), Objects::nonNull, Path::getParent)
+                .filter(importer::startsWith)
+                .count();
     }
 
     /** Python's {@code from lib import node} may mean the file {@code lib/node.py}. */

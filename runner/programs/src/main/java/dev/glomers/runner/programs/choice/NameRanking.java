@@ -41,8 +41,9 @@ record NameRanking(List<Challenge> challenges, Map<Candidate, ProgramName> names
 
     private List<Candidate> best(Challenge challenge) {
         Comparator<Candidate> order = Comparator.<Candidate, Fit>comparing(program -> fit(program, challenge))
-                .thenComparing(program ->
-                        fit(program, challenge) == Fit.TITLE ? name(program).titleWords(challenge) : 0);
+                .thenComparing(program -> fit(program, challenge) == Fit.TITLE
+                        ? name(program).titleWords(challenge).size()
+                        : 0);
         Fit least = isAfterLastSolved(challenge) ? Fit.TITLE : Fit.WORKLOAD;
         List<Candidate> able = names.keySet().stream()
                 .filter(program -> fit(program, challenge).compareTo(least) >= 0)

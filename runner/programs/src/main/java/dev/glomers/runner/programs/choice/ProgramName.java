@@ -72,13 +72,19 @@ record ProgramName(String path) {
         }
         // Several workloads have a challenge for a single node, so a title only counts together with its workload.
         boolean hasWorkload = hasWorkloadWord(challenge) || hasNumber(challenge);
-        long bestTitle = hasWorkload
-                ? siblings.stream().mapToLong(this::titleWords).max().orElse(0)
-                : 0;
-        if (siblings.stream().anyMatch(this::hasId) || titleWords(challenge) < bestTitle) {
+        List<String> own = titleWords(challenge);
+        // A name can go on to a later challenge, as "fault-tolerant-efficient" does. But a longer title rules out those
+        // that it contains, and earlier ones, whose words only describe it.
+        boolean hasFullerTitle = hasWorkload
+                && siblings.stream().anyMatch(sibling -> {
+                    List<String> other = titleWords(sibling);
+                    boolean isLater = siblings.indexOf(sibling) > siblings.indexOf(challenge);
+                    return other.size() > own.size() && (isLater || other.containsAll(own));
+                });
+        if (siblings.stream().anyMatch(this::hasId) || hasFullerTitle) {
             return Fit.OTHER_CHALLENGE;
         }
-        if (bestTitle > 0) {
+        if (hasWorkload && !own.isEmpty()) {
             return Fit.TITLE;
         }
         return hasWorkload ? Fit.WORKLOAD : Fit.NONE;
@@ -133,16 +139,16 @@ record ProgramName(String path) {
         return followsNumber || words.contains(challenge.workload() + letters);
     }
 
-    /** How many words of the title the name has. It may join them, as in {@code faulttolerant} or {@code multinode}. */
-    long titleWords(Challenge challenge) {
+    /** The words of the title that the name has. It may join them, as in {@code faulttolerant} or {@code multinode}. */
+    List<String> titleWords(Challenge challenge) {
         List<String> words = wordsFor(challenge);
         List<String> title = challenge.ownWords();
         if (words.contains(String.join("", title))) {
-            return title.size();
+            return title;
         }
         return title.stream()
                 .filter(word -> words.contains(word) || words.contains(word + "node"))
-                .count();
+                .toList();
     }
 
     private List<MatchResult> numbered() {
