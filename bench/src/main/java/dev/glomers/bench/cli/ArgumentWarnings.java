@@ -122,10 +122,14 @@ record ArgumentWarnings(Map<String, OptionSpec> options, OptionWords words, Coll
         } else if (meant.isPresent() && meant.get().dashes().isEmpty()) {
             why = " has no hyphens, so it goes to the node as an argument";
         } else {
+            String visible = word.replaceAll("[\\s\\p{Z}\\p{Cf}\\\\]", "");
             if (word.isBlank()) {
                 found.notes.add(
                         "A word that consists of spaces goes to the node as an argument: a \\ continues a line only"
                                 + " as its last character.");
+            } else if (!visible.equals(word) && options.containsKey(visible)) {
+                found.notes.add(visible + " has a stray character, such as a no-break space or the \\ of a joined line,"
+                        + " so it goes to the node as an argument. Type it again.");
             } else if (workloads.contains(word)) {
                 found.notes.add(word + " goes to the node as an argument. Write -w " + word + " for the workload.");
             }

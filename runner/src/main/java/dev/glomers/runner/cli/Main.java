@@ -16,12 +16,14 @@ import dev.glomers.runner.cli.common.RecordedCommand;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.selection.ExperimentArgument;
 import dev.glomers.runner.cli.single.MaelstromLine;
+import dev.glomers.runner.cli.single.PastedWords;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
@@ -68,10 +70,10 @@ public final class Main extends GlomersCommand implements RecordedCommand.Progra
 
     static int run(List<String> arguments, PrintWriter out, PrintWriter err) {
         FileNames.warnIfMisread(arguments, System.err);
-        List<String> line = Overview.current(MaelstromLine.withoutLauncher(arguments));
+        Consumer<String> warnings = warning -> err.print(HelpText.wrap("warning: ", Terminal.printable(warning)));
+        List<String> line = Overview.current(MaelstromLine.withoutLauncher(PastedWords.repair(arguments, warnings)));
         CommandLine commandLine = commandLine(out, err, Overview.askedFor(line));
-        List<String> ours = MaelstromLine.translate(
-                line, commandLine, warning -> err.print(HelpText.wrap("warning: ", Terminal.printable(warning))));
+        List<String> ours = MaelstromLine.translate(line, commandLine, warnings);
         err.flush();
         commandLine.setOverwrittenOptionsAllowed(ours.stream().anyMatch(word -> word.startsWith(RecordedCommand.RUN)));
         return RunScope.call(() -> commandLine.execute(ours.toArray(String[]::new)));

@@ -1,9 +1,11 @@
 package dev.glomers.runner.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.cli.single.MaelstromLine;
+import dev.glomers.runner.cli.single.PastedWords;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -11,10 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class MaelstromLineIT {
     private static final PrintWriter NOWHERE = new PrintWriter(Writer.nullWriter());
@@ -34,7 +38,7 @@ final class MaelstromLineIT {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         ./maelstrom test -w echo --bin echo                     | test --workload=echo --node=./echo                 | 0
-        test echo --bin=a/b --log-stderr --no-ssh               | test echo --node=a/b --log-stderr                  | 0
+        test echo --bin=a/b --log-stderr --no-ssh               | test echo --node=a/b --log-stderr                  | 1
         /opt/bin/java -jar lib/maelstrom.jar test --bin a       | test --workload=lin-kv --node=./a                  | 0
         lein run test -w echo --bin a serve -- --fast           | test --workload=echo --node=./a -- serve --fast    | 1
         maelstrom test -w kafka --bin a –-nemesis partition     | test --workload=kafka --node=./a --nemesis=partition | 1
@@ -45,13 +49,50 @@ final class MaelstromLineIT {
         """)
     void onlyMaelstromsLinesAreTranslated(String pasted, String expected, int warningCount) {
         List<String> warnings = new ArrayList<>();
-        List<String> line = MaelstromLine.withoutLauncher(List.of(pasted.split(" ", -1)));
+        List<String> line =
+                MaelstromLine.withoutLauncher(PastedWords.repair(List.of(pasted.split(" ", -1)), warnings::add));
 
         List<String> words = MaelstromLine.translate(
                 line, Main.commandLine(NOWHERE, NOWHERE, Overview.askedFor(line)), warnings::add);
 
         assertEquals(expected, String.join(" ", words));
         assertEquals(warningCount, warnings.size(), warnings::toString);
+    }
+
+    /** A bar separates the words as the shell passes them. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "maelstrom|test|-w|echo|--bin|./a| --nemesis|partition",
+                "maelstrom| test| -w| echo| --bin| ./a| |--nemesis| partition",
+                "maelstrom|test|-w|echo|--bin|./a --nemesis|partition",
+                "maelstrom|test|-w|echo|\\|--bin|./a|\\\n--nemesis|partition\r",
+                "maelstrom|test|-w|echo|--bin|./a|\u00a0--nemesis\u00a0partition",
+                "maelstrom\u00a0test\u00a0-w\u00a0echo\u00a0--bin\u00a0./a\u00a0--nemesis\u00a0partition",
+                "\ufeffmaelstrom|test|-w|echo|--bin|./a|\u200b--neme\u00adsis|partition\u200b",
+                "maelstrom|test|\u2013w|echo|\u2013bin|./a|\u2014nemesis|partition",
+                "maelstrom|test|-w|echo|\u2011\u2011bin=./a|\u2212\u2212nemesis=partition"
+            })
+    void aDamagedLineMeansTheSameAsTheWholeOne(String pasted) {
+        List<String> warnings = new ArrayList<>();
+        List<String> line =
+                MaelstromLine.withoutLauncher(PastedWords.repair(List.of(pasted.split("\\|", -1)), warnings::add));
+
+        assertEquals(
+                List.of("test", "--workload=echo", "--node=./a", "--nemesis=partition"),
+                MaelstromLine.translate(
+                        line, Main.commandLine(NOWHERE, NOWHERE, Overview.askedFor(line)), warnings::add));
+        assertFalse(warnings.isEmpty());
+    }
+
+    @Test
+    void valuesAndTheArgumentsOfTheNodeAreNotRepaired() {
+        List<String> line =
+                List.of("test", "--bin", "my nodes/a - b", "--consistency-models", "a , b", "--", " \u2013x");
+        List<String> ofRun = List.of("run", "e.yaml", "--node", "./a --bin \u2013x", "--label", " ");
+
+        assertEquals(line, PastedWords.repair(line, Assertions::fail));
+        assertEquals(ofRun, PastedWords.repair(ofRun, Assertions::fail));
     }
 
     @Test

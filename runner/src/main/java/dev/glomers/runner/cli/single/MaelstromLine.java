@@ -1,8 +1,6 @@
 package dev.glomers.runner.cli.single;
 
-import dev.glomers.bench.cli.common.UsageErrors;
 import dev.glomers.bench.input.TestDraft;
-import dev.glomers.bench.support.OptionWords;
 import dev.glomers.bench.support.ShellWords;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -11,15 +9,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Translates a pasted {@code maelstrom test} line into the arguments of {@code glomers test}. */
+/** Translates a pasted {@code maelstrom test} line into the arguments of {@code glomers test}, after {@link PastedWords}. */
 public final class MaelstromLine {
     private static final String TEST = "test";
     private static final String BIN = "--bin";
@@ -55,8 +51,7 @@ public final class MaelstromLine {
     public static List<String> translate(List<String> line, CommandLine glomers, Consumer<String> warnings) {
         List<String> options =
                 line.stream().takeWhile(word -> !word.equals("--")).toList();
-        if (line.indexOf(TEST) != 0
-                || options.stream().noneMatch(word -> word.equals(BIN) || word.startsWith(BIN + "="))) {
+        if (line.indexOf(TEST) != 0 || options.stream().noneMatch(MaelstromLine::isBin)) {
             return line;
         }
         MaelstromLine pasted = new MaelstromLine(
@@ -68,9 +63,16 @@ public final class MaelstromLine {
         return pasted.words(line.stream().skip(options.size() + 1L).toList());
     }
 
+    static boolean isBin(String word) {
+        return word.equals(BIN) || word.startsWith(BIN + "=");
+    }
+
     private void readNext(Deque<String> rest) {
-        String word = withHyphens(rest.remove());
-        if (word.isBlank() || IGNORED.contains(word)) {
+        String word = rest.remove();
+        if (IGNORED.contains(word)) {
+            warnings.accept(word + " has no effect, since it is for Jepsen's tests over SSH.");
+        }
+        if (word.isEmpty() || IGNORED.contains(word)) {
             return;
         }
         if (!word.startsWith("-")) {
@@ -97,18 +99,6 @@ public final class MaelstromLine {
         if (earlier != null && !earlier.equals(flag)) {
             warnings.accept(name + " is given more than once, so the test uses the last value, " + value + ".");
         }
-    }
-
-    /** Many published lines for challenge 6c have an en dash in {@code --nemesis}, and so test no partition. */
-    private String withHyphens(String word) {
-        OptionalInt dash = OptionWords.foreignDash(word);
-        Optional<OptionWords.Meant> meant = new OptionWords(UsageErrors.longNames(command)).meantBy(word);
-        if (dash.isEmpty() || meant.isEmpty()) {
-            return word;
-        }
-        warnings.accept(word + " begins with " + OptionWords.nameOfDash(dash.getAsInt()) + ". Glomers reads it as "
-                + meant.get().written() + ", but Maelstrom passes it to your node, and tests without this option.");
-        return meant.get().written();
     }
 
     /** Maelstrom passes all positional words to the node. Without a workload, the first one is Glomers' TEST. */
