@@ -20,6 +20,7 @@ import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnException;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.HistoryFile;
+import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.checkers.picture.Scene;
 import dev.glomers.checkers.stored.StoredResults;
@@ -326,10 +327,28 @@ public final class StoredRun {
         }
     }
 
+    /** Rates and doses from a part of a history would be wrong, so such a history counts as unreadable. */
+    private Optional<String> gapIn(History ops) {
+        long completed =
+                ops.clientOps().filter(op -> op.type() != OpType.INVOKE).count();
+        long counted = (long) resultsFile()
+                .flatMap(StoredRun::parsed)
+                .map(results -> results.map("stats").number("count").orElse(0))
+                .orElse(0.0)
+                .doubleValue();
+        return completed >= counted
+                ? Optional.empty()
+                : Optional.of("history.edn has only " + completed + " of the " + counted
+                        + " operations that results.edn counts, so the metrics that need it are missing.");
+    }
+
     private Optional<History> readHistory(Path file) {
         try {
-            return MemoryErrors.orElse(
+            Optional<History> read = MemoryErrors.orElse(
                     () -> Optional.of(HistoryFile.read(file, String.valueOf(file.getFileName()))), Optional.empty());
+            Optional<String> gap = read.flatMap(this::gapIn);
+            historyProblem = gap.orElse("");
+            return read.filter(ops -> gap.isEmpty());
         } catch (EdnException | IOException e) {
             // Only the metrics from the history are missing in this case.
             historyProblem = "history.edn can't be read, so some metrics are missing: " + e.getMessage();

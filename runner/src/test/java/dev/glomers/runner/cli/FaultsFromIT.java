@@ -89,6 +89,8 @@ final class FaultsFromIT {
     void theSimulatorPlaysRecordedPartitionsAndReproducesThemWithoutAnyStore() throws IOException {
         Run source = runOf(start(EXPERIMENT, "--label=source"));
         Files.writeString(store(source).resolve("history.edn"), HISTORY);
+        // Beside results that count more operations, it would be only a part of a history.
+        Files.delete(store(source).resolve("results.edn"));
 
         Run played = runOf(start(EXPERIMENT, "--faults-from=source", "--label=played", "--repeats=2"));
 
