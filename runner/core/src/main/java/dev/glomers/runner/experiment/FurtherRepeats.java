@@ -6,12 +6,14 @@ import static dev.glomers.bench.support.Copy.set;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.DirectoryName;
 import dev.glomers.runner.archive.RunManifest.PlannedCell;
+import dev.glomers.runner.support.UserError;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -60,12 +62,24 @@ public final class FurtherRepeats {
                 .findFirst();
     }
 
-    /** These cells, and as many others as give each group of a {@code wanted} cell at least {@code count} repeats. */
+    /**
+     * These cells, and as many others as give each group of a {@code wanted} cell at least {@code count} repeats.
+     *
+     * @throws UserError if these are more tests than an experiment may have
+     */
     public List<Cell> fill(List<Cell> cells, List<Cell> wanted, int count) {
-        List<Object> growing = wanted.stream().map(FurtherRepeats::group).toList();
+        Set<Object> growing = CellGroup.by(wanted, FurtherRepeats::group).keySet();
+        Map<Object, List<Cell>> present = CellGroup.by(cells, FurtherRepeats::group);
+        long total = present.entrySet().stream()
+                .mapToLong(group -> Math.max(group.getValue().size(), growing.contains(group.getKey()) ? count : 0))
+                .sum();
+        if (total > Matrix.MAX_COMBINATIONS) {
+            throw new UserError("--repeats: found " + count + ", which makes " + total
+                    + " tests in all; expected at most " + Matrix.MAX_COMBINATIONS
+                    + " tests\n    ask for fewer repeats, or select configurations with --only");
+        }
         List<Cell> filled = new ArrayList<>();
-        CellGroup.by(cells, FurtherRepeats::group)
-                .forEach((key, group) -> filled.addAll(growing.contains(key) ? fill(group, count) : group));
+        present.forEach((key, group) -> filled.addAll(growing.contains(key) ? fill(group, count) : group));
         return filled;
     }
 
