@@ -3,7 +3,6 @@ package dev.glomers.runner.experiment;
 import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 
-import dev.glomers.bench.plan.TestOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,7 +17,7 @@ import java.util.stream.Collectors;
 
 /**
  * An experiment with the user's own nodes instead of its own. Cells that differ only in the arguments of our programs
- * become one.
+ * become one. {@link ReplacedNode} says what each cell keeps.
  */
 public record OwnNodes(Experiment experiment, List<LeftOut> leftOut) {
     /** A node for the cells of a challenge, as in {@link Cell#isOf}, or for all other cells. */
@@ -66,7 +65,7 @@ public record OwnNodes(Experiment experiment, List<LeftOut> leftOut) {
                 leftOut.add(new LeftOut(cell, Optional.empty()));
             }
             for (Variant variant : variants) {
-                Cell own = named(with(cell, variant.node()), variant.name());
+                Cell own = named(new ReplacedNode(cell, variant.node()).cell(), variant.name());
                 Cell twin = seen.putIfAbsent(test(own), own);
                 if (twin == null) {
                     cells.putIfAbsent(own.id(), own);
@@ -89,7 +88,17 @@ public record OwnNodes(Experiment experiment, List<LeftOut> leftOut) {
         String repeat = cell.parameters().getOrDefault("repeat", "");
         String challenge = Cell.challengeOf(cell.name());
         String variant = cell.parameters().getOrDefault(Parameters.PROGRAM, "");
-        return List.of(challenge, variant, cell.workload(), cell.options(), cell.expectations(), cell.seed(), repeat);
+        return List.of(
+                challenge,
+                variant,
+                cell.workload(),
+                cell.options(),
+                cell.node().arguments(),
+                cell.node() instanceof NodeSpec.Command command ? command.workplace() : Optional.empty(),
+                cell.variables(),
+                cell.expectations(),
+                cell.seed(),
+                repeat);
     }
 
     /** The wanted cells that don't run, a sentence for each reason. */
@@ -113,28 +122,6 @@ public record OwnNodes(Experiment experiment, List<LeftOut> leftOut) {
         return sentences;
     }
 
-    private static Cell with(Cell cell, NodeSpec node) {
-        List<String> id = new ArrayList<>(List.of(cell.id().split(",", -1)));
-        SortedMap<String, String> parameters = new TreeMap<>();
-        cell.parameters().forEach((name, value) -> {
-            if (isOfHarness(cell, name)) {
-                parameters.put(name, value);
-            } else {
-                // If it varies, the id has it.
-                id.remove(name + "=" + value);
-            }
-        });
-        List<String> words = new ArrayList<>(List.of(node.label()));
-        words.addAll(node.arguments());
-        parameters.put("command", String.join(" ", words));
-        String newId = id.isEmpty() ? cell.workload() : String.join(",", id);
-        return copy(
-                cell,
-                set(Cell::id).to(newId),
-                set(Cell::node).to(node),
-                set(Cell::parameters).to(parameters));
-    }
-
     /** Whether a cell tests one of several {@link Variant}s. Other cells have a program or a command, but not both. */
     public static boolean isVariant(Map<String, String> parameters) {
         return parameters.containsKey(Parameters.PROGRAM) && parameters.containsKey("command");
@@ -148,11 +135,5 @@ public record OwnNodes(Experiment experiment, List<LeftOut> leftOut) {
         String id = Cell.idOf(cell.id(), parameters, "");
         parameters.putAll(cell.parameters());
         return copy(cell, set(Cell::id).to(id), set(Cell::parameters).to(parameters));
-    }
-
-    private static boolean isOfHarness(Cell cell, String parameter) {
-        return cell.options().containsKey(parameter)
-                || TestOption.of(parameter).isPresent()
-                || List.of(Parameters.WORKLOAD, "seed", "repeat").contains(parameter);
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.plan.Launch;
 import dev.glomers.runner.experiment.ExperimentReader.ReadResult;
 import java.nio.file.Path;
 import java.util.List;
@@ -56,6 +57,31 @@ final class OwnNodesTest {
         assertEquals(Map.of("command", "node", "node-count", "25", "workload", "broadcast"), cell.parameters());
         assertEquals(2, cell.expectations().size());
         assertTrue(cell.origins().keySet().stream().noneMatch("strategy"::equals));
+    }
+
+    @Test
+    void theVariablesAndArgumentsOfAUsersProgramReachTheNewOne() {
+        Experiment experiment = experiment("""
+            question: q
+            workload: echo
+            node: {command: [/bin/cat, -u], args: {size: 1, mode: a}, env: {LEVEL: 2}, build: make}
+            matrix: {env.RETRY: [0, 1], args.delay: [5, 6]}
+            """);
+        NodeSpec.Command mine = new NodeSpec.Command(MINE, List.of("--mode", "b"));
+
+        OwnNodes own = OwnNodes.in(experiment, List.of(new OwnNodes.Replacement("", mine)));
+
+        assertEquals(experiment.cells().stream().map(Cell::id).toList(), ids(own));
+        Launch.AsProcess last = (Launch.AsProcess)
+                own.experiment().cells().get(3).test(0).plan().roles().get(0).launch();
+        assertEquals(MINE, last.executable());
+        assertEquals(List.of("--mode", "b", "--delay", "6", "--size", "1"), last.arguments());
+        assertEquals(Map.of("LEVEL", "2", "RETRY", "1"), last.environment());
+        ReplacedNode replaced = new ReplacedNode(experiment.cells().get(0), mine);
+        assertEquals(List.of(), replaced.droppedAxes());
+        assertEquals(
+                List.of("the argument mode", "the arguments in the key command", "the key build"),
+                replaced.droppedSettings());
     }
 
     @Test

@@ -3,10 +3,14 @@ package dev.glomers.runner.cli.selection;
 import static dev.glomers.runner.cli.selection.NodeText.error;
 
 import dev.glomers.bench.cli.common.HelpHeading;
+import dev.glomers.bench.support.Enumeration;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.bench.support.WorkingDirectory;
+import dev.glomers.bench.support.yaml.Location;
+import dev.glomers.bench.support.yaml.Problem;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.ProgramFates;
+import dev.glomers.runner.cli.common.Home;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Challenges;
 import dev.glomers.runner.experiment.Experiment;
@@ -14,6 +18,7 @@ import dev.glomers.runner.experiment.NodeSetup;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.experiment.OwnNodes;
 import dev.glomers.runner.experiment.OwnNodes.Variant;
+import dev.glomers.runner.experiment.ReplacedNode;
 import dev.glomers.runner.programs.choice.Candidate;
 import dev.glomers.runner.programs.choice.Candidates;
 import dev.glomers.runner.programs.choice.Challenge;
@@ -32,9 +37,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -56,7 +63,9 @@ public final class NodeOption {
                     + " experiment, it replaces the nodes of all tests, or only those of the challenges that"
                     + " you name, as in `--node 3d,3e=bc.py --node \"5=./all kafka\"`. If PATH is a directory,"
                     + " Glomers starts each program in it briefly to find the node for each challenge, whereas a"
-                    + " dry run goes by their names. Challenges without a node are skipped.")
+                    + " dry run goes by their names. Challenges without a node are skipped. The `env` and `args`"
+                    + " that the experiment has for a program of yours stay, also as axes, and Glomers names what it"
+                    + " drops.")
     private List<String> nodes = new ArrayList<>();
 
     @Option(
@@ -172,9 +181,11 @@ public final class NodeOption {
         String challenges = String.join(
                 ", ", Challenges.of(skipped).stream().map(Challenge::label).toList());
         String question = experiment.question() + (skipped.isEmpty() ? "" : " (no program for " + challenges + ")");
-        OwnNodes own = OwnNodes.in(
-                experiment.with(experiment.name(), question, cells),
-                cell -> found.byCell().getOrDefault(cell.id(), List.of()));
+        Function<Cell, List<Variant>> variants = cell -> found.byCell().getOrDefault(cell.id(), List.of());
+        Optional<Problem> dropped = dropped(experiment, picked, variants);
+        dropped.ifPresent(warning -> out.accept(warning.toString()));
+        Experiment tested = experiment.with(experiment.name(), question, cells);
+        OwnNodes own = OwnNodes.in(dropped.map(tested::withWarning).orElse(tested), variants);
         warnOfBuildWithoutVariables(own.experiment().cells(), out);
         return new ChosenNodes(
                 own,
@@ -194,6 +205,28 @@ public final class NodeOption {
             out.accept("Warning: --build runs once, without the variables that the experiment varies. If it reads them,"
                     + " write it as build: below the experiment's node.");
         }
+    }
+
+    /** Nobody expects the fixed arguments in our own experiments to reach their node, so these are not named. */
+    private static Optional<Problem> dropped(
+            Experiment experiment, List<Cell> cells, Function<Cell, List<Variant>> variants) {
+        Path file = experiment.file().toAbsolutePath().normalize();
+        boolean isOurs = Home.find().experiments().ours().stream()
+                .anyMatch(ours -> ours.toAbsolutePath().normalize().equals(file));
+        Set<String> dropped = new LinkedHashSet<>();
+        for (Cell cell : cells) {
+            for (Variant variant : variants.apply(cell)) {
+                ReplacedNode replaced = new ReplacedNode(cell, variant.node());
+                dropped.addAll(replaced.droppedAxes());
+                dropped.addAll(isOurs ? List.of() : replaced.droppedSettings());
+            }
+        }
+        if (dropped.isEmpty()) {
+            return Optional.empty();
+        }
+        String fix = "your node runs without " + Enumeration.and(List.copyOf(dropped));
+        return Optional.of(
+                new Problem("--node", Location.WHOLE_FILE, "", "settings of the node that it replaces", "", fix));
     }
 
     /** What the flags have given so far. The nodes are listed by the ids of their cells. */
