@@ -4,15 +4,21 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** The values of a program's parameters. */
 public final class Arguments {
     private final Map<String, Object> values = new LinkedHashMap<>();
+    private final List<String> given;
+    private final Consumer<String> onRead;
 
     /**
      * Reads {@code --name value} and {@code --name=value}. Refuses unknown, repeated, incomplete and wrong arguments.
+     *
+     * @param onRead is told the name of each parameter that the program asks for
      */
-    Arguments(Program program, List<String> arguments) throws ProgramArgumentException {
+    Arguments(Program program, List<String> arguments, Consumer<String> onRead) throws ProgramArgumentException {
+        this.onRead = onRead;
         int next = 0;
         while (next < arguments.size()) {
             String argument = arguments.get(next++);
@@ -33,7 +39,13 @@ public final class Arguments {
                 throw new ProgramArgumentException(program.name() + ": found " + flag + " twice, expected it once");
             }
         }
+        given = List.copyOf(values.keySet());
         program.parameters().forEach(each -> values.putIfAbsent(each.name(), each.defaultValue()));
+    }
+
+    /** The names of the parameters that the arguments set. */
+    List<String> given() {
+        return given;
     }
 
     /** The value of a parameter, or its default. */
@@ -43,6 +55,7 @@ public final class Arguments {
         if (value == null) {
             throw new IllegalArgumentException("the program does not declare --" + parameter.name());
         }
+        onRead.accept(parameter.name());
         return (T) value;
     }
 

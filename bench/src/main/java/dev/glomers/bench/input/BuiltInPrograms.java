@@ -2,9 +2,11 @@ package dev.glomers.bench.input;
 
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.support.Nearest;
+import dev.glomers.program.Program;
 import dev.glomers.program.ProgramArgumentException;
 import dev.glomers.protocol.Programs;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the node programs that come with Glomers. They run in this JVM. */
@@ -24,6 +26,21 @@ public final class BuiltInPrograms {
         } catch (ProgramArgumentException e) {
             throw InvalidTestException.ofFlag("--program", String.join(" ", command), String.valueOf(e.getMessage()));
         }
+    }
+
+    /** The names of the arguments that this program does not read. Wrong arguments are for {@link #launch} to refuse. */
+    public static List<String> unread(String name, List<String> arguments) {
+        try {
+            Optional<Program> program = Programs.find(name);
+            return program.isPresent() ? program.get().unread(arguments) : List.of();
+        } catch (ProgramArgumentException e) {
+            return List.of();
+        }
+    }
+
+    /** Why an {@link #unread} argument has no effect, as a clause. */
+    public static String whyUnread(String name) {
+        return "it needs another strategy of the example node " + name;
     }
 
     /** The names of the programs, separated by commas. */

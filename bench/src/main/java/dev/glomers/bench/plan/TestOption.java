@@ -39,7 +39,8 @@ import java.util.stream.Stream;
  * The options of a test that the command line and experiments have in common, each defined here and nowhere else.
  * Parsing, help, replays, stores, and the checks of experiments follow from this list. To add an option, add a
  * constant, with its help in options.txt, and a field to {@link TestSettings} or {@link FaultPlan}, which
- * {@link OptionValues} converts. {@link OptionRules} checks the values.
+ * {@link OptionValues} converts. {@link OptionRules} checks the values, and {@link OptionNeeds} says when they have no
+ * effect.
  */
 public enum TestOption {
     NODE_COUNT(whole(Unit.NONE, false, ANY), "5"),

@@ -173,6 +173,13 @@ public record Cell(
         return copy(this, set(Cell::node).to(other));
     }
 
+    /** The cell with a stand-in for the user's program, which may not be built yet. Its options mean the same. */
+    public Cell withAnyProgram() {
+        return node instanceof NodeSpec.Services || node instanceof NodeSpec.Program
+                ? this
+                : with(new NodeSpec.Command(Path.of("/usr/bin/env"), List.of()));
+    }
+
     /** A shorter test, for quick answers while somebody writes a node. Faults come more often, so that it has some. */
     public Cell quick() {
         return underConditions(quickOptions());

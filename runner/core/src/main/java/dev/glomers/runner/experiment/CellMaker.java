@@ -29,6 +29,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -89,7 +90,28 @@ final class CellMaker {
         nodes.ifPresent(all -> ofNodes(all, cases.stream().map(Case::name).toList()));
         cases.stream().flatMap(its -> its.expectations().stream()).forEach(this::check);
         ReportKey.checkAxes(cases, cells);
+        warnOfReplaced(cases);
         return cells;
+    }
+
+    /** Reports a fixed value that no cell has, because a matrix gives each of them another one. */
+    private void warnOfReplaced(List<Case> cases) {
+        Set<Location> used = new TreeSet<>();
+        cells.forEach(cell -> used.addAll(cell.origins().values()));
+        for (Case its : cases) {
+            SortedMap<String, Yaml.Scalar> fixed = new TreeMap<>(its.options());
+            its.workload().ifPresent(name -> fixed.put(Parameters.WORKLOAD, name));
+            its.node()
+                    .ifPresent(node -> node.arguments()
+                            .forEach((name, value) ->
+                                    fixed.put(Parameters.argument(name).name(), value)));
+            for (Matrix.Axis axis : its.matrix().axes()) {
+                Yaml.Scalar value = fixed.get(axis.parameter());
+                if (value != null && !cells.isEmpty() && used.add(value.at())) {
+                    value.position().warn("a value without effect, since the matrix replaces it", "remove it");
+                }
+            }
+        }
     }
 
     /** Reports an expectation for no cell, and a limit on recovery for cells without faults, which miss it. */

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 /** Turns the parsed YAML of one experiment file into an {@link Experiment}, and reports its mistakes. */
 final class ExperimentDocument {
     static final String RACE_TESTS = "race-tests";
+    private static final String BUILD_TIMEOUT = "build-timeout";
 
     /** Keys that begin with this are only for anchors. */
     private static final String FOR_ANCHORS = "x-";
@@ -60,7 +61,7 @@ final class ExperimentDocument {
         Path ofCases = others.file().orElse(own);
         workloadFiles = new CaseReader.WorkloadFiles(root.has("workload") ? own : ofCases, ofCases);
         entries = others.entries().only(key -> !key.startsWith(FOR_ANCHORS));
-        Yaml limit = ExperimentKeys.EXPERIMENT.valueIn(entries, "build-timeout");
+        Yaml limit = ExperimentKeys.EXPERIMENT.valueIn(entries, BUILD_TIMEOUT);
         submissionReader = new SubmissionReader(
                 new NodeReader(directory.normalize()), limit.asDuration().orElse(Duration.ZERO));
         nodes = entries.get("nodes").map(new NodesReader(submissionReader)::read);
@@ -95,6 +96,9 @@ final class ExperimentDocument {
         List<Cell> cells = new CellMaker(
                         file.toAbsolutePath(), entries.position(), nodes, system, matrixReader.unknown())
                 .cells(cases);
+        if (entries.has(BUILD_TIMEOUT) && NodeSetup.toBuild(cells).isEmpty()) {
+            entries.key(BUILD_TIMEOUT).warn("a key without effect", "it needs a node that is built");
+        }
         String scenarios = cases.stream()
                 .flatMap(each -> each.scenario().stream())
                 .map(CaseScenario::comment)

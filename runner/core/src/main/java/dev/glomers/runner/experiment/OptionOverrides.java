@@ -20,11 +20,10 @@ public record OptionOverrides(Map<TestOption, String> values, Predicate<Cell> is
 
     /** Whether the cell would be another test with this value of an option. */
     public static boolean changesTest(Cell cell, TestOption option, String value) {
-        boolean isUnused = option == TestOption.TOPOLOGY && !cell.workload().equals("broadcast");
-        return !isUnused
-                && !OF_MACHINE.contains(option)
+        return !OF_MACHINE.contains(option)
                 && !cell.option(option).equals(value)
-                && !CanonicalValues.of(option, cell.option(option)).equals(CanonicalValues.of(option, value));
+                && !CanonicalValues.of(option, cell.option(option)).equals(CanonicalValues.of(option, value))
+                && !IdleOptions.isIdle(option, cell);
     }
 
     /** @param isQuick whether the options of {@link Cell#quick} apply too, where these do not replace them */
@@ -39,7 +38,11 @@ public record OptionOverrides(Map<TestOption, String> values, Predicate<Cell> is
         if (all.isEmpty()) {
             return cell;
         }
-        Cell changed = cell.underConditions(all);
+        // An option without effect is no reason to leave the limits of a test unjudged.
+        Cell withAll = cell.withOptions(all);
+        Map<TestOption, String> conditions = new EnumMap<>(all);
+        conditions.keySet().removeIf(option -> IdleOptions.isIdle(option, withAll));
+        Cell changed = cell.underConditions(conditions).withOptions(all);
         if (!changes(cell)) {
             return changed;
         }

@@ -34,7 +34,9 @@ import dev.glomers.runner.support.UserError;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -130,6 +132,26 @@ public final class EngineChoice {
                     .map(text -> " " + text)
                     .orElse("");
             return name + clock.text() + "." + warning + other;
+        }
+
+        /** Why flags of other engines would have no effect, whether they are given or not. */
+        public Map<String, String> idleFlags() {
+            Map<String, String> idle = new LinkedHashMap<>();
+            if (engine instanceof EmbeddedEngine) {
+                idle.put(MaelstromPatch.FLAG, "it needs --engine maelstrom");
+                idle.put("--harness-memory", "it needs --engine maelstrom");
+            }
+            if (!(engine instanceof LocalEngine)) {
+                idle.put("--maelstrom", "it needs --engine maelstrom or local");
+            }
+            if (!(engine instanceof DockerEngine)) {
+                idle.put("--node-memory", "it needs Maelstrom in Docker");
+                // On macOS, the simulator moves into a container of that image.
+                if (!LinuxContainer.isNeeded() && !Home.find().isImage()) {
+                    idle.put("--image", "it needs Maelstrom in Docker");
+                }
+            }
+            return idle;
         }
 
         @Override

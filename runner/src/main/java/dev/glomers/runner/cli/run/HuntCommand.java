@@ -33,6 +33,7 @@ import dev.glomers.runner.cli.summary.HuntScreen;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
+import dev.glomers.runner.experiment.IdleOptions;
 import dev.glomers.runner.experiment.KnownFailuresReader;
 import dev.glomers.runner.experiment.KnownFailuresReader.KnownEntry;
 import dev.glomers.runner.experiment.NodeSetup;
@@ -151,7 +152,9 @@ public final class HuntCommand extends SearchCommand {
             Thread.currentThread().interrupt();
             return ExitCode.INTERRUPTED;
         }
-        Experiment experiment = own.experiment().only(cells);
+        Experiment experiment = IdleOptions.ofHunt(
+                own.experiment().only(cells), own.experiment().cells());
+        ExperimentArgument.warnOfNew(experiment, own.experiment(), this);
         try (EngineChoice.Chosen chosen = choose(experiment)) {
             terminal().title(experiment.question());
             own.leftOut(selection::picks).forEach(terminal()::text);

@@ -8,14 +8,13 @@ import dev.glomers.runner.cli.selection.TestOptionFlags;
 import dev.glomers.runner.experiment.CanonicalValues;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
-import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.experiment.OptionOverrides;
 import dev.glomers.runner.experiment.compat.ReleasedChallenges;
 import dev.glomers.runner.support.UserError;
-import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import picocli.CommandLine.Model.CommandSpec;
@@ -29,6 +28,10 @@ record OverrideFlags(OptionOverrides overrides, boolean isQuick) {
         return new OverrideFlags(new OptionOverrides(values, ReleasedChallenges::contains), isQuick);
     }
 
+    Set<TestOption> options() {
+        return overrides.values().keySet();
+    }
+
     /** The question of a changed experiment says so, because it stands above the verdict in every report. */
     Experiment applyTo(Experiment experiment) {
         List<Cell> cells = experiment.cells();
@@ -38,10 +41,12 @@ record OverrideFlags(OptionOverrides overrides, boolean isQuick) {
         boolean isChanged = cells.stream().anyMatch(overrides::changes);
         List<Cell> changed =
                 cells.stream().map(cell -> overrides.applyTo(cell, isQuick)).toList();
+        if (!overrides.values().isEmpty()) {
+            changed.forEach(this::check);
+        }
         if (!isChanged) {
             return experiment.only(changed);
         }
-        changed.forEach(this::check);
         return experiment.with(
                 experiment.name(), experiment.question() + " (changed: " + overrides.describe() + ")", changed);
     }
@@ -77,12 +82,8 @@ record OverrideFlags(OptionOverrides overrides, boolean isQuick) {
                 throw TestOptionFlags.error(option, mistake);
             });
         }
-        // The user's program may not be built yet, and the options do not depend on it.
-        Cell ready = cell.node() instanceof NodeSpec.Services || cell.node() instanceof NodeSpec.Program
-                ? cell
-                : cell.with(new NodeSpec.Command(Path.of("/usr/bin/env"), List.of()));
         try {
-            var unused = ready.test(0);
+            var unused = cell.withAnyProgram().test(0);
         } catch (InvalidTestException e) {
             throw new UserError("The test " + cell.id() + " can't run if you set " + overrides.describe() + ":\n    "
                     + e.getMessage());

@@ -268,7 +268,8 @@ public final class RunCommand extends ArchiveCommand {
                 terminal().text("Nothing to run on " + chosen.describe());
                 return withoutTests;
             }
-            ShardOption.Part part = shards.of(chosen.supported().cells(), chosen.engine());
+            experiment = new IdleInput(this, own.experiment().cells(), overrides.options()).namedIn(experiment, chosen);
+            ShardOption.Part part = shards.of(experiment.cells(), chosen.engine());
             List<Cell> cells = part.cells();
             if (cells.isEmpty()) {
                 terminal().println("Nothing to run" + part.note() + ": there are fewer tests than shards.");

@@ -15,9 +15,11 @@ import dev.glomers.runner.cli.common.ProcessArguments;
 import dev.glomers.runner.cli.common.ShutdownGuard;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.machine.EngineChoice;
+import dev.glomers.runner.cli.selection.ExperimentArgument;
 import dev.glomers.runner.cli.selection.NodeDirectory;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
+import dev.glomers.runner.experiment.IdleOptions;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.experiment.NodeYaml;
 import dev.glomers.runner.experiment.Tunable;
@@ -94,6 +96,7 @@ public final class TuneCommand extends SearchCommand {
         node.buildWith(newBuilds());
         Experiment own = node.in(experimentArgument.read(this, node), selection, NodeDirectory.printer(terminal()))
                 .experiment();
+        ExperimentArgument.warnOfNew(IdleOptions.in(own), own, this);
         List<Cell> cells = tunable(own);
         Experiment experiment = own.only(cells);
         ExitCode exitCode = ExitCode.MET;

@@ -87,12 +87,23 @@ public final class ExperimentArgument {
     }
 
     public static void warn(Experiment experiment, GlomersCommand command) {
-        experiment
-                .warnings()
-                .forEach(warning -> command.err().println(command.terminal().warning(warning.toString())));
+        print(experiment.warnings(), command);
         for (String warning : workloadWarnings(experiment)) {
             command.terminal().remarkLines("warning", Style.DOUBTFUL, warning).forEach(command.err()::println);
         }
+    }
+
+    /** Prints the warnings that an experiment has got since it was the earlier one. */
+    public static void warnOfNew(Experiment experiment, Experiment earlier, GlomersCommand command) {
+        print(
+                experiment.warnings().stream()
+                        .filter(warning -> !earlier.warnings().contains(warning))
+                        .toList(),
+                command);
+    }
+
+    private static void print(List<Problem> warnings, GlomersCommand command) {
+        warnings.forEach(warning -> command.err().println(command.terminal().warning(warning.toString())));
     }
 
     private static List<String> workloadWarnings(Experiment experiment) {

@@ -11,6 +11,7 @@ import dev.glomers.runner.cli.selection.NodeDirectory;
 import dev.glomers.runner.engine.EmbeddedEngine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
+import dev.glomers.runner.experiment.IdleOptions;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.experiment.OptionOverrides;
 import dev.glomers.runner.experiment.OwnNodes;
@@ -40,6 +41,14 @@ record CellLoader(GlomersCommand command, NodeBuilds builds) {
         }
         Cell changed =
                 new OptionOverrides(values, ReleasedChallenges::contains).applyTo(cells.get(0), arguments.isQuick);
+        if (arguments.seed != null && changed.seed().isPresent()) {
+            SingleTestCommand.warnOfIdle(command, "--seed", IdleOptions.FIXED_SEEDS);
+        }
+        if (arguments.isQuick && cells.get(0).withOptions(values).quickOptions().isEmpty()) {
+            SingleTestCommand.warnOfIdle(command, "--quick", IdleOptions.SHORT_TESTS);
+        }
+        Experiment one = own.experiment().only(List.of(changed));
+        ExperimentArgument.warnOfNew(IdleOptions.ofFile(one, own.experiment().cells(), values.keySet()), one, command);
         Cell cell = builds.ready(List.of(changed)).get(0);
         if (cell.node() instanceof NodeSpec.Missing missing) {
             throw new UserError(target + ": found no node for the test " + cell.id() + ": " + missing.why());

@@ -2,10 +2,12 @@ package dev.glomers.runner.cli.single;
 
 import dev.glomers.bench.check.MemoryErrors;
 import dev.glomers.bench.cli.common.ScenarioOut;
+import dev.glomers.bench.input.BuiltInPrograms;
 import dev.glomers.bench.input.InvalidTestException;
 import dev.glomers.bench.input.OptionFlags;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.plan.Launch;
+import dev.glomers.bench.plan.OptionNeeds;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
@@ -20,6 +22,7 @@ import dev.glomers.runner.cli.common.ShutdownGuard;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.help.HelpPointer;
 import dev.glomers.runner.cli.selection.TestOptionFlags;
+import dev.glomers.runner.experiment.IdleOptions;
 import dev.glomers.runner.programs.files.UnusableNodeException;
 import dev.glomers.runner.run.NodeBuilds;
 import dev.glomers.runner.support.UserError;
@@ -31,6 +34,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -120,6 +124,7 @@ abstract class SingleTestCommand extends ArchiveCommand {
             }
             terminal().title(loaded.title());
             loaded.test().notes().forEach(new VerdictScreen(terminal())::warning);
+            warnOfIdle(values.keySet(), loaded.test());
             return run(loaded);
         } catch (InvalidTestException e) {
             throw new UserError(HelpPointer.below(
@@ -138,6 +143,24 @@ abstract class SingleTestCommand extends ArchiveCommand {
             explainFullHeap(e);
             throw e;
         }
+    }
+
+    private void warnOfIdle(Set<TestOption> options, PreparedTest test) {
+        OptionNeeds needs = OptionNeeds.of(test.plan(), test.scenario());
+        for (TestOption option : options) {
+            needs.whyIdle(option).ifPresent(why -> warnOfIdle(this, "--" + option.label(), why));
+        }
+        if (arguments.program != null) {
+            for (String name : BuiltInPrograms.unread(arguments.program, arguments.arguments)) {
+                warnOfIdle(this, "--" + name, BuiltInPrograms.whyUnread(arguments.program));
+            }
+        }
+    }
+
+    static void warnOfIdle(GlomersCommand command, String flag, String why) {
+        command.err()
+                .println(command.terminal()
+                        .warning(IdleOptions.flagWarning(flag, why).toString()));
     }
 
     /** See {@link PreparedTest#handOver}. */

@@ -167,7 +167,20 @@ record TestLoader(TestArguments arguments, Map<TestOption, String> values, Archi
             String why = String.valueOf(e.getMessage());
             throw new UserError(why.startsWith(workload) ? why : workload + ": " + why);
         }
+        for (String word : arguments.node.isGiven() ? arguments.arguments : List.<String>of()) {
+            if (word.startsWith("--") && TestOption.of(word.substring(2)).isPresent()) {
+                String warning = word + ": found an option of the test after --, where only your node sees it";
+                cells.command().err().println(cells.command().terminal().warning(warning));
+            }
+        }
+        if (arguments.selection.isGiven()) {
+            SingleTestCommand.warnOfIdle(
+                    cells.command(), "--only or --cell", "it needs an experiment, and not a workload");
+        }
         List<String> ids = arguments.nodeIds(values);
+        if (ids.isEmpty() && !arguments.nodeIds(Map.of()).isEmpty()) {
+            SingleTestCommand.warnOfIdle(cells.command(), "--nodes", "--node-count replaces it");
+        }
         int nodes = ids.isEmpty() ? Integer.parseInt(value(TestOption.NODE_COUNT)) : ids.size();
         TestDraft settings = arguments.settings(values, Optional.of(workload)).workload(workload);
         if (!values.containsKey(TestOption.CONCURRENCY)
