@@ -160,7 +160,8 @@ public record Merge(List<Divided> shards, List<String> passedOver, List<String> 
                 .filter(shard -> shard.hunt() == null && !shard.lack().isEmpty())
                 .map(shard -> Archive.read(shard.directory()))
                 .filter(run -> run.cells().stream()
-                        .noneMatch(cell -> cell.status() == CellStatus.NOT_RUN || cell.status() == CellStatus.UNREADABLE))
+                        .noneMatch(
+                                cell -> cell.status() == CellStatus.NOT_RUN || cell.status() == CellStatus.UNREADABLE))
                 .toList();
         return unfinished.size() == problems.size() ? unfinished : List.of();
     }

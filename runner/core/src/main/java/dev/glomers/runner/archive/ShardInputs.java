@@ -1,8 +1,7 @@
 package dev.glomers.runner.archive;
 
-import dev.glomers.runner.support.SystemFiles;
 import dev.glomers.bench.input.PlanFacts;
-import dev.glomers.runner.programs.files.ProgramDirectories;
+import dev.glomers.runner.support.SystemFiles;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

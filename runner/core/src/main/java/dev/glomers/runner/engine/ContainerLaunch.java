@@ -1,6 +1,5 @@
 package dev.glomers.runner.engine;
 
-import dev.glomers.runner.support.SystemFiles;
 import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 
@@ -15,6 +14,7 @@ import dev.glomers.runner.programs.files.ProgramDirectories;
 import dev.glomers.runner.programs.jvm.JavaCommand;
 import dev.glomers.runner.programs.jvm.MainClass;
 import dev.glomers.runner.programs.jvm.StartScript;
+import dev.glomers.runner.support.SystemFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package dev.glomers.runner.run;
 
-import dev.glomers.runner.support.SystemFiles;
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.archive.RunInputs;
@@ -9,8 +8,8 @@ import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.programs.files.InterpreterCommand;
-import dev.glomers.runner.programs.files.ProgramDirectories;
 import dev.glomers.runner.programs.project.Projects;
+import dev.glomers.runner.support.SystemFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

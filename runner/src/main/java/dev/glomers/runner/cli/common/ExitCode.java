@@ -1,7 +1,7 @@
 package dev.glomers.runner.cli.common;
 
-import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.Run;

@@ -92,7 +92,7 @@ public final class RunCommand extends ArchiveCommand {
 
     /** These change no result, so a run that goes on with its recorded command line may have others. */
     private static final Set<String> FLAGS_OF_SESSION =
-            Set.of("--jobs", "--retries", "--verbose", "--progress", "--no-shrink");
+            Set.of("--jobs", "--retries", "--verbose", "--log-format", "--no-shrink");
 
     @Mixin
     private ExperimentArgument experimentArgument = new ExperimentArgument();

@@ -1,7 +1,8 @@
 package dev.glomers.runner.cli.run;
 
-import static dev.glomers.bench.support.Copy.set;
 import static dev.glomers.bench.support.Copy.copy;
+import static dev.glomers.bench.support.Copy.set;
+
 import dev.glomers.bench.input.StoredSecrets;
 import dev.glomers.bench.support.WorkingDirectory;
 import dev.glomers.runner.archive.Archive;
