@@ -1,0 +1,46 @@
+package dev.glomers.runner.combinations;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The combinations on the simulator. {@code DockerCombinationsIT} has those on Maelstrom. */
+final class CombinationsIT {
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path directory = Path.of("");
+
+    /** The first combination of each way, without the slow search for races. */
+    static List<Combination> quick() {
+        List<Combination> all = Pairs.on(Engine.SIMULATOR);
+        return Stream.of(Way.values())
+                .flatMap(way -> all.stream()
+                        .filter(each -> each.way() == way && !each.searchesForRaces())
+                        .limit(1))
+                .toList();
+    }
+
+    static List<Combination> others() {
+        List<Combination> quick = quick();
+        return Pairs.on(Engine.SIMULATOR).stream()
+                .filter(each -> !quick.contains(each))
+                .toList();
+    }
+
+    @Tag("short")
+    @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
+    @MethodSource("quick")
+    void eachWayToRunGivesTheNodeTheVerdictThatItDeserves(Combination combination) throws Exception {
+        Trial.check(combination, "", directory);
+    }
+
+    @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
+    @MethodSource("others")
+    void eachPairOfFeaturesGivesTheNodeTheVerdictThatItDeserves(Combination combination) throws Exception {
+        Trial.check(combination, "", directory);
+    }
+}

@@ -1,0 +1,5 @@
+final class Imported {
+    static String mark() {
+        return "sound";
+    }
+}
