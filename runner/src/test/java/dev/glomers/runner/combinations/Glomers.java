@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
@@ -44,14 +43,12 @@ final class Glomers {
     /** Carries out a {@code run} or a {@code merge}. */
     Outcome judge(Path directory, Path archive, List<String> words, Interruption interruption)
             throws IOException, InterruptedException {
-        // A run that is resumed only by its name takes no flags for its output.
-        Optional<Path> junit = words.get(1).equals("--resume")
-                ? Optional.empty()
-                : Optional.of(workspace.outside(transcript.size() + ".xml"));
+        Path junit = workspace.outside(transcript.size() + ".xml");
         List<String> line = new ArrayList<>(words);
-        if (junit.isPresent()) {
-            line.add("--junit=" + junit.get());
-            line.addAll(words.get(0).equals("run") ? FOR_EACH_RUN : List.of());
+        // Relative to where the user is, which for a resumed run need not be where it began.
+        line.add("--junit=" + directory.relativize(junit));
+        if (words.get(0).equals("run") && !words.get(1).equals("--resume")) {
+            line.addAll(FOR_EACH_RUN);
         }
         Answer answer = execute(directory, archive, line, interruption);
         return new Outcome(

@@ -21,7 +21,7 @@ import org.apache.commons.csv.CSVRecord;
  * @param archive the directory that it got with {@code --results}, which has at most one run
  * @param junit the file that it got with {@code --junit}
  */
-record Outcome(String command, int exitCode, Events events, boolean isInterrupted, Path archive, Optional<Path> junit) {
+record Outcome(String command, int exitCode, Events events, boolean isInterrupted, Path archive, Path junit) {
     /** The exit code for a wrong command line or input. */
     private static final int REFUSED = 2;
 

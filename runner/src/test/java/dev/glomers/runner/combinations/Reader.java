@@ -36,24 +36,21 @@ enum Reader {
         private static final Pattern NO_PASS = Pattern.compile("<(failure|error|skipped)\\b");
 
         @Override
-        boolean reads(Outcome outcome) {
-            return outcome.junit().isPresent();
-        }
-
-        @Override
         boolean seesPass(Outcome outcome, Path base, Glomers glomers) throws IOException {
-            Path file = outcome.junit().orElseThrow();
+            Path file = outcome.junit();
             String report = Files.exists(file) ? Files.readString(file) : "";
             return report.contains("<testcase") && !NO_PASS.matcher(report).find();
         }
     },
-    /** A test that has not run may have no row, so it counts the rows that have passed. */
+    /** A test that has not run may have no row, and one whose search was cut short has only a warning. */
     CSV {
         @Override
         boolean seesPass(Outcome outcome, Path base, Glomers glomers) throws IOException {
             JsonNode manifest =
                     new ObjectMapper().readTree(outcome.run().orElseThrow().resolve("run.json"));
-            return outcome.rows().stream().filter(Reader::hasPassed).count()
+            return outcome.rows().stream()
+                            .filter(row -> hasPassed(row) && "".equals(row.get("warnings")))
+                            .count()
                     == manifest.path("plan").size();
         }
     },

@@ -12,7 +12,7 @@ enum Resumption {
     /** The first command once more, with {@code --resume}. */
     SAME_COMMAND {
         @Override
-        List<String> words(List<String> firstCommand, Path run, Path home) {
+        List<String> words(List<String> firstCommand, Path run) {
             return Stream.concat(firstCommand.stream(), Stream.of("--resume")).toList();
         }
     },
@@ -24,13 +24,8 @@ enum Resumption {
         }
     };
 
-    List<String> words(List<String> firstCommand, Path run, Path home) {
-        // Glomers asks for the experiment and the flags of a shard.
-        List<String> start = firstCommand.contains("--shard") ? firstCommand : List.of("run");
-        return Stream.concat(start.stream(), Stream.of("--resume", run.toString()))
-                .map(word ->
-                        word.equals(ExperimentFile.NAME) ? home.resolve(word).toString() : word)
-                .toList();
+    List<String> words(List<String> firstCommand, Path run) {
+        return List.of("run", "--resume", run.toString());
     }
 
     /** Where the user types the command. */

@@ -166,7 +166,7 @@ public final class Trial {
             List<String> again = Stream.concat(command.stream(), added.stream()).toList();
             return glomers.judge(workspace.home(), first.archive(), again, Interruption.UNINTERRUPTED);
         }
-        List<String> words = new ArrayList<>(resumption.words(command, run.get(), workspace.home()));
+        List<String> words = new ArrayList<>(resumption.words(command, run.get()));
         words.addAll(added);
         return glomers.judge(resumption.directory(workspace), first.archive(), words, Interruption.UNINTERRUPTED);
     }

@@ -12,6 +12,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -21,6 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -127,11 +129,18 @@ public record RunManifest(
                 .orElse(ReportChoice.NONE);
     }
 
-    /** Whether the run records a command line that can add repeats to it. */
+    public Set<String> plannedIds() {
+        return plan.stream().map(PlannedCell::id).collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** Whether the run records a command line that can continue it. */
+    public boolean canRepeatCommand() {
+        return argv.indexOf("run") == 0 && RunInputs.in(provenance).isPresent();
+    }
+
+    /** Whether that command line can also add repeats. They would change how the tests divide into shards. */
     public boolean canGrow() {
-        return argv.indexOf("run") == 0
-                && shard == null
-                && RunInputs.in(provenance).isPresent();
+        return canRepeatCommand() && shard == null;
     }
 
     /** The published results to show beside a cell. Virtual time says nothing about the speed of a real machine. */

@@ -3,10 +3,12 @@ package dev.glomers.runner.archive;
 import dev.glomers.bench.input.PlanFacts;
 import dev.glomers.runner.support.SystemFiles;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -15,12 +17,20 @@ import java.util.TreeMap;
  * Collects the identities of the tests of several shards, to find a file or a variable in which two shards differ. Shards
  * may run on different machines, so the operating system's files and the user's session do not count.
  */
-final class ShardInputs {
+public final class ShardInputs {
     /** By the build and the name of each file, its state in the first shard that has used it. */
     private final Map<String, SortedMap<String, String>> files = new LinkedHashMap<>();
 
     /** By the command of each node, its variables in the first shard that has run it. */
     private final Map<String, SortedMap<String, String>> variables = new LinkedHashMap<>();
+
+    /** The builds that the shards have made for this comparison. Their records have files that no test reads. */
+    private final List<Identity> references = new ArrayList<>();
+
+    /** The directory for the identity of a build that a shard makes for a test of another shard. */
+    public static Path referenceIn(Path shard, String id) {
+        return shard.resolve("builds").resolve(id);
+    }
 
     /** Adds the tests of a shard, and names what differs from the earlier shards. */
     List<String> add(Path directory, RunManifest shard) {
@@ -39,6 +49,17 @@ final class ShardInputs {
                     filesOfBuild(test).putIfAbsent(name, state);
                 }
             });
+        }
+        Objects.requireNonNull(shard.shard()).whole().stream()
+                .flatMap(id -> Identity.in(referenceIn(directory, id)).stream())
+                .forEach(references::add);
+        // A reference counts once, for the first shard with which it can be compared.
+        for (Identity reference : List.copyOf(references)) {
+            List<String> changes = inputs(new TreeMap<>(), filesOfBuild(reference))
+                    .differences(inputs(new TreeMap<>(), reference.files()));
+            if (differences.addAll(changes)) {
+                references.remove(reference);
+            }
         }
         return List.copyOf(differences);
     }

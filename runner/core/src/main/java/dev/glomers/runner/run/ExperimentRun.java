@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -76,6 +77,8 @@ public final class ExperimentRun {
     /**
      * Builds the nodes, runs the cells, and archives the end. Returns whether it was stopped; then everything is
      * cleaned up.
+     *
+     * @param cells those that the run does not plan are {@link ReferenceBuilds}, which are only built
      */
     public boolean execute(List<Cell> cells) {
         End end = () -> writer.writeEnd(clock.instant());
@@ -94,8 +97,11 @@ public final class ExperimentRun {
                 // Ctrl-C also kills a build, whose failure then says nothing about the node.
                 return;
             }
+            Set<String> planned = writer.manifest().plannedIds();
             for (Cell cell : built) {
-                if (cell.node() instanceof NodeSpec.Missing missing) {
+                if (!planned.contains(cell.id())) {
+                    identities.writeReference(cell);
+                } else if (cell.node() instanceof NodeSpec.Missing missing) {
                     skip(cell, missing);
                 } else {
                     (CellTask.isVirtual(cell, engine) ? virtual : real).add(cell);

@@ -6,6 +6,7 @@ import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Identity;
 import dev.glomers.runner.archive.RunManifest;
+import dev.glomers.runner.archive.ShardInputs;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.NodeSpec;
@@ -62,6 +63,13 @@ public final class RunIdentities {
         return changedFile(identity)
                 .map(name ->
                         CellWarning.other(name + " has changed during the run, so its tests had different nodes."));
+    }
+
+    /** Writes the files that one of the {@link ReferenceBuilds} has left. */
+    void writeReference(Cell cell) {
+        identities
+                .of(planned(cell), new UsedFiles(), Instant.now())
+                .writeIn(ShardInputs.referenceIn(directory, cell.id()));
     }
 
     private Optional<String> changedFile(Identity identity) {

@@ -32,7 +32,7 @@ final class AddedSeeds implements MoreSeeds.Source {
     @Override
     public Optional<Run> extend(Run run, List<CellGroup> groups, int repeats) {
         RecordedCommand recorded = new RecordedCommand(run);
-        Optional<String> obstacle = recorded.obstacle();
+        Optional<String> obstacle = recorded.obstacle(true);
         if (obstacle.isPresent()) {
             return refuse(run, ExitCode.BAD_INPUT, obstacle.get());
         }

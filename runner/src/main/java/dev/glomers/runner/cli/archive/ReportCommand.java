@@ -17,6 +17,8 @@ import dev.glomers.runner.report.hunt.HuntReport;
 import dev.glomers.runner.support.UserError;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -102,6 +104,18 @@ public final class ReportCommand extends ArchiveCommand {
                         "Also write a Markdown summary of the results to this file, for example for a comment on a"
                                 + " pull request.")
         private @Nullable Path summary;
+
+        /** These flags, for a command that runs in another directory. */
+        public List<String> withAbsolutePaths() {
+            List<String> words = new ArrayList<>();
+            if (junit != null) {
+                words.add("--junit=" + junit.toAbsolutePath());
+            }
+            if (summary != null) {
+                words.add("--summary=" + summary.toAbsolutePath());
+            }
+            return words;
+        }
 
         /** Checks before the run that the files can be written after it. */
         public void check() {

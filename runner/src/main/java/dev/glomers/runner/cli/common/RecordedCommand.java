@@ -27,9 +27,12 @@ public record RecordedCommand(Run run) {
     }
 
     /** Why the command line can't be repeated; empty if it can. */
-    public Optional<String> obstacle() {
-        if (!run.manifest().canGrow()) {
-            return Optional.of("it is a shard, or is not from glomers run of this version");
+    public Optional<String> obstacle(boolean addsRepeats) {
+        if (!run.manifest().canRepeatCommand()) {
+            return Optional.of("it is not from glomers run of this version");
+        }
+        if (addsRepeats && !run.manifest().canGrow()) {
+            return Optional.of("it is a shard, and further repeats would divide the tests differently");
         }
         return Optional.of(directoryOf(run.manifest()))
                 .filter(directory -> !Files.isDirectory(directory))

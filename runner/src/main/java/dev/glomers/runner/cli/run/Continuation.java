@@ -43,7 +43,7 @@ final class Continuation {
         this.builds = builds;
     }
 
-    /** An open run, and all its cells. */
+    /** An open run, and all {@linkplain NewRun#cellsToBuild its cells}. */
     record Opened(RunWriter writer, List<Cell> cells) {}
 
     boolean hasSamePlan(Path run) {
@@ -91,7 +91,7 @@ final class Continuation {
     private List<Cell> builtCells() {
         if (built == null) {
             try {
-                built = builds.readyFor(planned.chosen().engine(), planned.cells(), found -> fates = found);
+                built = builds.readyFor(planned.chosen().engine(), planned.cellsToBuild(), found -> fates = found);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new UserError("The build was interrupted.");
@@ -106,7 +106,7 @@ final class Continuation {
                 RunWriter.extend(run, manifest.plan(), new RunManifest.Resumption(manifest.start(), manifest.argv()));
         // A node without a finished test may have changed.
         if (built != null) {
-            writer.addProvenance(Provenance.ofBuilds(planned.cells(), built));
+            writer.addProvenance(Provenance.ofBuilds(planned.cellsToBuild(), built));
             fates.addTo(writer);
         }
         long there = manifest.plan().stream()
@@ -118,6 +118,6 @@ final class Continuation {
         if (!unseen.isEmpty()) {
             terminal.text("Nothing that they have recorded has changed. " + String.join(" ", unseen));
         }
-        return new Opened(writer, built == null ? planned.cells() : built);
+        return new Opened(writer, built == null ? planned.cellsToBuild() : built);
     }
 }

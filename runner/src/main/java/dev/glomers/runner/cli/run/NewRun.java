@@ -14,6 +14,7 @@ import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.run.ImageCommit;
 import dev.glomers.runner.run.Provenance;
+import dev.glomers.runner.run.ReferenceBuilds;
 import dev.glomers.runner.run.RunOptions;
 import dev.glomers.runner.run.SupportedCells;
 import dev.glomers.runner.run.identity.PlannedIdentity;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A run that is about to start. {@code argv} is the command line that runs it again. */
@@ -33,6 +35,14 @@ record NewRun(
         List<String> argv) {
     List<Cell> cells() {
         return experiment.cells();
+    }
+
+    /** The cells, after those of a shard's {@link ReferenceBuilds}. */
+    List<Cell> cellsToBuild() {
+        List<Cell> references = shard == null
+                ? List.of()
+                : ReferenceBuilds.of(chosen.supported().cells(), cells());
+        return Stream.concat(references.stream(), cells().stream()).toList();
     }
 
     Identity identity(RunManifest manifest, RunOptions options) {

@@ -57,6 +57,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -92,7 +94,7 @@ public final class RunCommand extends ArchiveCommand {
 
     /** These change no result, so a run that goes on with its recorded command line may have others. */
     private static final Set<String> FLAGS_OF_SESSION =
-            Set.of("--jobs", "--retries", "--verbose", "--log-format", "--no-shrink");
+            Set.of("--jobs", "--retries", "--verbose", "--log-format", "--no-shrink", "--junit", "--summary");
 
     @Mixin
     private ExperimentArgument experimentArgument = new ExperimentArgument();
@@ -228,11 +230,14 @@ public final class RunCommand extends ArchiveCommand {
             }
         }
         RecordedCommand recorded = new RecordedCommand(Archive.read(directory));
-        recorded.obstacle().ifPresent(why -> {
+        recorded.obstacle(repeats != null).ifPresent(why -> {
             throw new UserError("--resume: found " + directory + ", whose command line can't be repeated\n    " + why
-                    + "\n    name the experiment and its flags too");
+                    + "\n    run the experiment with all its flags");
         });
-        return recorded.execute(this, fewestRepeats, options(FLAGS_OF_RESUMING), out(), err());
+        List<String> added = new ArrayList<>(options(FLAGS_OF_RESUMING));
+        // The recorded command runs in its own directory, and the last value of a flag counts.
+        added.addAll(ci.withAbsolutePaths());
+        return recorded.execute(this, fewestRepeats, added, out(), err());
     }
 
     private void continueAfterFailedBuild(String message) {
@@ -324,8 +329,8 @@ public final class RunCommand extends ArchiveCommand {
             archived = isFresh || resume.isGiven() ? choice.of(resume, repeats != null) : choice.offered(this);
         }
         return archived.map(run -> continuation.open(run, terminal()))
-                .orElseGet(() ->
-                        new Continuation.Opened(planned.start(archive.open(), manifest, options), planned.cells()));
+                .orElseGet(() -> new Continuation.Opened(
+                        planned.start(archive.open(), manifest, options), planned.cellsToBuild()));
     }
 
     /** A build that fails makes its node differ from the recorded one, or gives its tests that status. */
@@ -358,7 +363,7 @@ public final class RunCommand extends ArchiveCommand {
     }
 
     private Experiment picked(Experiment all, OverrideFlags overrides) {
-        Experiment changed = overrides.applyTo(all.only(extension.isGiven() ? extension.cells(all) : selected(all)));
+        Experiment changed = overrides.applyTo(all.only(extension.cells(all).orElseGet(() -> selected(all))));
         List<Cell> cells = onlyFailed && !extension.isGiven() ? failed(changed, all) : changed.cells();
         return changed.only(cells.stream()
                 .map(cell -> hasOwnSeeds ? cell.withOwnSeed() : cell)
@@ -457,8 +462,12 @@ public final class RunCommand extends ArchiveCommand {
     }
 
     private ExitCode run(List<Cell> cells, Engine engine, RunWriter writer, RunOptions options) {
-        List<Cell> left =
-                cells.stream().filter(cell -> !writer.isWritten(cell.id())).toList();
+        Set<String> planned = writer.manifest().plannedIds();
+        List<Cell> references =
+                cells.stream().filter(cell -> !planned.contains(cell.id())).toList();
+        List<Cell> left = cells.stream()
+                .filter(cell -> planned.contains(cell.id()) && !writer.isWritten(cell.id()))
+                .toList();
         Map<String, Duration> estimates = new LinkedHashMap<>();
         left.forEach(cell -> estimates.put(cell.id(), Timing.estimate(cell, engine)));
         TimeLeft time = new TimeLeft(estimates, Timing.estimate(left, engine, options.jobs()));
@@ -474,10 +483,12 @@ public final class RunCommand extends ArchiveCommand {
         };
         return ShutdownGuard.during(stop, () -> {
             try {
-                events.accept(new RunEvent.RunBegan(writer.manifest(), writer.directory(), cells.size() - left.size()));
+                events.accept(
+                        new RunEvent.RunBegan(writer.manifest(), writer.directory(), planned.size() - left.size()));
                 boolean isStopped;
                 try (progress) {
-                    isStopped = run.execute(left);
+                    isStopped = run.execute(
+                            Stream.concat(references.stream(), left.stream()).toList());
                 }
                 return report(Archive.read(writer.directory()), events, isStopped, options);
             } catch (RuntimeException e) {

@@ -80,8 +80,11 @@ final class RunExtension {
         return copy(revealed, set(Experiment::source).to(run.source()));
     }
 
-    /** The cells of the run, and the added ones. */
-    List<Cell> cells(Experiment experiment) {
+    /** The cells of the run, and the added ones. Empty for a shard, whose flags choose its cells again. */
+    Optional<List<Cell>> cells(Experiment experiment) {
+        if (directory == null || Archive.manifest(directory).shard() != null) {
+            return Optional.empty();
+        }
         FurtherRepeats further = new FurtherRepeats(experiment.cells());
         List<Cell> planned = Archive.manifest(directory()).plan().stream()
                 .map(cell -> further.find(cell)
@@ -90,7 +93,7 @@ final class RunExtension {
         List<Cell> growing = planned.stream()
                 .filter(cell -> !isForComparison() || ids.contains(cell.id()))
                 .toList();
-        return further.fill(planned, growing, repeats);
+        return Optional.of(further.fill(planned, growing, repeats));
     }
 
     /** The commit that {@code --revision} meant then. A name such as HEAD may have moved since. */
