@@ -5,6 +5,7 @@ import dev.glomers.bench.support.Digest;
 import dev.glomers.runner.archive.Identity;
 import dev.glomers.runner.programs.files.ContentDigest;
 import dev.glomers.runner.programs.project.Project;
+import dev.glomers.runner.support.SystemFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,9 @@ final class FileStates {
 
     private static final List<String> MODULE_ENDINGS = List.of(".py", ".pyc", ".so");
     private static final int MAX_NAMED_ENTRIES = 50;
+
+    /** A larger file of the operating system counts by its size and time. Reading a JDK's would cost 2 % of a short run. */
+    private static final long MAX_READ_SYSTEM_BYTES = 4 << 20;
 
     /** The digests by the status of their files, so that a run reads each version once. */
     private final Map<String, String> digests = new ConcurrentHashMap<>();
@@ -46,6 +50,9 @@ final class FileStates {
         }
         if (!Files.isRegularFile(path)) {
             return Files.isDirectory(path) ? "directory" : "special file";
+        }
+        if (SystemFiles.include(path) && Files.size(path) > MAX_READ_SYSTEM_BYTES) {
+            return Digest.of(Files.size(path) + " " + Files.getLastModifiedTime(path));
         }
         String status = ContentDigest.statusOf(path);
         String digest = digests.get(status);
