@@ -45,6 +45,7 @@ final class ArchiveTraining {
         PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
         for (String command : List.of(
                 "run training.yaml --dry-run",
+                "run training.yaml --dry-run --node /bin/cat",
                 "run training.yaml",
                 "run system.yaml --dry-run",
                 "list",

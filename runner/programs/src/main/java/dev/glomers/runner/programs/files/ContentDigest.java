@@ -13,8 +13,8 @@ import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 
 /**
- * Tells the contents of regular files apart. A node in Java uses 170 MB of them, for which SHA-256 would take a tenth of a
- * test's time. Two different CRCs miss one accidental change in 2^64, and nobody gains from forging one.
+ * Tells the contents of regular files apart. A node in Java can use 170 MB of them, for which SHA-256 would take a tenth of
+ * a test's time. Two different CRCs miss one accidental change in 2^64, and nobody gains from forging one.
  */
 public final class ContentDigest {
     private static final int BUFFER_BYTES = 1 << 16;
@@ -41,14 +41,12 @@ public final class ContentDigest {
         CRC32 first = new CRC32();
         CRC32C second = new CRC32C();
         byte[] buffer = new byte[BUFFER_BYTES];
-        long size = 0;
         try (InputStream in = Files.newInputStream(file)) {
             for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
                 first.update(buffer, 0, count);
                 second.update(buffer, 0, count);
-                size += count;
             }
         }
-        return Digest.of(size + " " + first.getValue() + " " + second.getValue());
+        return Digest.marked(Long.toHexString(first.getValue() << Integer.SIZE | second.getValue()));
     }
 }
