@@ -506,8 +506,8 @@ public final class RunCommand extends ArchiveCommand {
 
     private ExitCode report(Run run, Consumer<RunEvent> events, boolean isStopped, RunOptions options) {
         Path report = Reports.write(run);
-        // The files for CI, and the archive that the command line names, belong to the run as it first ended.
-        if (!extension.isGiven()) {
+        // A comparison has files of its own for CI.
+        if (!extension.isForComparison()) {
             ci.write(run);
         }
         Path index = ArchiveReport.write(
