@@ -72,7 +72,7 @@ final class ArchitectureIT {
             "nemesis.{Fault,FaultScopes}",
             "scenario.{Event,FaultScript,Scenario,ScenarioException}",
             "sim.FaultModel",
-            "workload.{NamedWorkload,WorkloadFactory,WorkloadOptions,Workloads}",
+            "workload.{NamedWorkload,Timeouts,WorkloadFactory,WorkloadOptions,Workloads}",
             // Running it.
             "session.{NodeProbe,Recovery,Session,SessionObserver}",
             "session.output",
@@ -87,7 +87,7 @@ final class ArchitectureIT {
             "offline",
             "check.{MemoryErrors,StoredHistory,StoredSpacetime}",
             "check.evidence.{BasisText,TestChecks,VerdictBasis}",
-            "explain.{ActiveFaults,Cost,Explanation,FailedOps,ProvingOps,ShownText,Signature,Timeouts}",
+            "explain.{ActiveFaults,Cost,Explanation,FailedOps,ProvingOps,ShownText,Signature}",
             "nemesis.{FaultEffect,FaultEffects,FaultHits,TestedFaults}",
             "picture.SpacetimeScript",
             // Finding, keeping and examining a failure.
@@ -124,7 +124,7 @@ final class ArchitectureIT {
             "nemesis.{Fault,FaultReach,FaultScopes,FaultTiming,FaultTrait,Split}",
             "nemesis.{avoid.FaultPattern,avoid.FormerPatterns,coverage.InjectionCounts,point.ShortHash}",
             "sim.{DiskOptions,FaultModel,Latency}",
-            "workload.{CheckScope,Topology,WorkloadOptions,Workloads}",
+            "workload.{CheckScope,Timeouts,Topology,WorkloadOptions,Workloads}",
             // What a test has recorded.
             "nemesis.{FaultHits,NodeResults,avoid.Injection,coverage.PointLedger}",
             "nemesis.targeting.{FaultTarget,Grudge,Targets}",

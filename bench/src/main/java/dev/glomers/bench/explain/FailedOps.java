@@ -1,5 +1,6 @@
 package dev.glomers.bench.explain;
 
+import dev.glomers.bench.workload.Timeouts;
 import dev.glomers.checkers.ResultMap;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;

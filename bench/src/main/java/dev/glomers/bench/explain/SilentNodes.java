@@ -1,6 +1,7 @@
 package dev.glomers.bench.explain;
 
 import dev.glomers.bench.sim.NodeProblem;
+import dev.glomers.bench.workload.Timeouts;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;

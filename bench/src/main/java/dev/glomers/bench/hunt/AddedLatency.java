@@ -1,11 +1,11 @@
 package dev.glomers.bench.hunt;
 
-import dev.glomers.bench.explain.Timeouts;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.result.FailureKind;
 import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.sim.Latency;
+import dev.glomers.bench.workload.Timeouts;
 import java.util.List;
 
 /**

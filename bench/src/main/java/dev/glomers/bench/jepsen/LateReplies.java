@@ -1,9 +1,9 @@
 package dev.glomers.bench.jepsen;
 
-import dev.glomers.bench.explain.Timeouts;
 import dev.glomers.bench.picture.Outage;
 import dev.glomers.bench.sim.Network.LateReply;
 import dev.glomers.bench.sim.Seconds;
+import dev.glomers.bench.workload.Timeouts;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;

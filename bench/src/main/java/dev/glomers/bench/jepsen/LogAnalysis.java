@@ -2,10 +2,10 @@ package dev.glomers.bench.jepsen;
 
 import dev.glomers.bench.explain.LoggedErrors;
 import dev.glomers.bench.explain.SilentNodes;
-import dev.glomers.bench.explain.Timeouts;
 import dev.glomers.bench.result.TestEvidence;
 import dev.glomers.bench.sim.NodeProblem;
 import dev.glomers.bench.support.store.WarningsFile;
+import dev.glomers.bench.workload.Timeouts;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.text.Sentences;

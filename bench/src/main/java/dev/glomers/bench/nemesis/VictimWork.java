@@ -1,6 +1,6 @@
 package dev.glomers.bench.nemesis;
 
-import dev.glomers.bench.explain.Timeouts;
+import dev.glomers.bench.workload.Timeouts;
 import dev.glomers.checkers.history.ClientAssignment;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;

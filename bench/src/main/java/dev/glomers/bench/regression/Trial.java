@@ -1,6 +1,5 @@
 package dev.glomers.bench.regression;
 
-import dev.glomers.bench.explain.Timeouts;
 import dev.glomers.bench.result.FailureKind;
 import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.scenario.Event;
@@ -10,6 +9,7 @@ import dev.glomers.bench.session.Session;
 import dev.glomers.bench.session.SessionObserver;
 import dev.glomers.bench.session.SessionSetup;
 import dev.glomers.bench.session.recording.Recording;
+import dev.glomers.bench.workload.Timeouts;
 import dev.glomers.checkers.FaultFreePeriods;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;

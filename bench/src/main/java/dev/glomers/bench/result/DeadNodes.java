@@ -1,9 +1,9 @@
 package dev.glomers.bench.result;
 
-import dev.glomers.bench.explain.Timeouts;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.picture.Outage;
 import dev.glomers.bench.sim.Seconds;
+import dev.glomers.bench.workload.Timeouts;
 import dev.glomers.checkers.picture.FaultInterval;
 import dev.glomers.checkers.picture.Operation;
 import dev.glomers.checkers.picture.Scene;

@@ -1,6 +1,6 @@
 package dev.glomers.bench.result;
 
-import dev.glomers.bench.explain.Timeouts;
+import dev.glomers.bench.workload.Timeouts;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;

@@ -1,8 +1,8 @@
 package dev.glomers.bench.result;
 
-import dev.glomers.bench.explain.Timeouts;
 import dev.glomers.bench.picture.Outage;
 import dev.glomers.bench.sim.NodeNames;
+import dev.glomers.bench.workload.Timeouts;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;

@@ -2,10 +2,10 @@ package dev.glomers.bench.session;
 
 import dev.glomers.bench.client.Exchange;
 import dev.glomers.bench.explain.Explanation;
-import dev.glomers.bench.explain.Timeouts;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.sim.Seconds;
 import dev.glomers.bench.support.Seed;
+import dev.glomers.bench.workload.Timeouts;
 import dev.glomers.bench.workload.Workload;
 import dev.glomers.bench.workload.generator.Generator;
 import dev.glomers.bench.workload.generator.Generators;

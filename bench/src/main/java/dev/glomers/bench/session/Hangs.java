@@ -2,7 +2,6 @@ package dev.glomers.bench.session;
 
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.explain.Signature;
-import dev.glomers.bench.explain.Timeouts;
 import dev.glomers.bench.explain.stacks.Stacks;
 import dev.glomers.bench.explain.stacks.Suspects;
 import dev.glomers.bench.plan.TestPlan;
@@ -14,6 +13,7 @@ import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.NodeNames;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
+import dev.glomers.bench.workload.Timeouts;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.picture.FaultInterval;
 import dev.glomers.checkers.picture.Scene;

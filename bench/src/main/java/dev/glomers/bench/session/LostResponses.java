@@ -1,7 +1,7 @@
 package dev.glomers.bench.session;
 
 import dev.glomers.bench.explain.FailedOps;
-import dev.glomers.bench.explain.Timeouts;
+import dev.glomers.bench.workload.Timeouts;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;

@@ -1,7 +1,7 @@
 package dev.glomers.bench.session;
 
-import dev.glomers.bench.explain.Timeouts;
 import dev.glomers.bench.sim.Seconds;
+import dev.glomers.bench.workload.Timeouts;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.picture.FaultInterval;
 import dev.glomers.checkers.picture.Operation;

@@ -1,9 +1,9 @@
 package dev.glomers.bench.session;
 
 import dev.glomers.bench.check.evidence.TestChecks;
-import dev.glomers.bench.explain.Timeouts;
 import dev.glomers.bench.result.IdleNodes;
 import dev.glomers.bench.scenario.MessageRule;
+import dev.glomers.bench.workload.Timeouts;
 import dev.glomers.checkers.Checks;
 import dev.glomers.checkers.FaultFreePeriods;
 import dev.glomers.checkers.ResultMap;

@@ -1,6 +1,5 @@
 package dev.glomers.bench.hunt.shrink;
 
-import dev.glomers.bench.explain.Timeouts;
 import dev.glomers.bench.explain.causes.MessageCauses;
 import dev.glomers.bench.picture.Spacetime;
 import dev.glomers.bench.plan.TestOption;
@@ -11,6 +10,7 @@ import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.scenario.Event;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.serial.PairEvents;
+import dev.glomers.bench.workload.Timeouts;
 import dev.glomers.checkers.StatsChecker;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;

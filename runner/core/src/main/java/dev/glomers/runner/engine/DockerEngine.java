@@ -167,7 +167,7 @@ public final class DockerEngine implements Engine {
     /** Why {@code virtual-time}, with this path in the image, can't trace programs; empty if it can. Takes a second. */
     public Optional<String> tracerProblem(String tracer) {
         Optional<CommandContainer.Ended> ended = CommandContainer.run(
-                image, List.of(tracer, Tracer.DESCHEDULES, Tracer.LISTS_PROGRAM, "/bin/sh", "true"), host());
+                image, List.of(tracer, Tracer.DESCHEDULES, Tracer.LISTS_PROGRAM, "/bin/true", "true"), host());
         canListFiles =
                 ended.filter(it -> it.exitCode() != Tracer.EXIT_BAD_USAGE).isPresent();
         if (ended.isPresent() && !canListFiles) {

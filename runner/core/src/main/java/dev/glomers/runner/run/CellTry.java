@@ -1,7 +1,6 @@
 package dev.glomers.runner.run;
 
 import dev.glomers.bench.explain.Explanation;
-import dev.glomers.bench.explain.Timeouts;
 import dev.glomers.bench.hunt.FaultSeeds;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.nemesis.Fault;
@@ -10,6 +9,7 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.load.MachineLoad;
 import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.support.Enumeration;
+import dev.glomers.bench.workload.Timeouts;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.Operation;

@@ -1,4 +1,4 @@
-package dev.glomers.bench.explain;
+package dev.glomers.bench.workload;
 
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Op;
