@@ -258,7 +258,7 @@ public final class DockerEngine implements Engine {
     private HarnessOutcome run(PreparedTest test, Attempt attempt, List<String> tracerOptions)
             throws InterruptedException {
         return maelstrom.run(test.plan().seed(), (tracer, freeCore) -> {
-            String script = "mkdir -p \"$0/store\" && cd \"$0\" && exec \"$@\" >" + CONSOLE + " 2>&1";
+            String script = "mkdir -p \"$0\" && cd \"$0\" && exec \"$@\" >" + CONSOLE + " 2>&1";
             // shell: runs a fixed script; the command stays a list of arguments
             List<String> harness = new ArrayList<>(List.of("/bin/sh", "-c", script, directory()));
             harness.addAll(tracer);
@@ -269,16 +269,21 @@ public final class DockerEngine implements Engine {
                 freeCore.run();
                 attempt.ended().run();
             });
-            return run(freeing, container(test, attempt, harness));
+            return run(freeing, container(test, attempt, harness), !tracerOptions.isEmpty());
         });
     }
 
-    private HarnessOutcome run(Attempt attempt, CommandContainer container) throws InterruptedException {
+    private HarnessOutcome run(Attempt attempt, CommandContainer container, boolean listsFiles)
+            throws InterruptedException {
         ContainerCpu.Counted counted = cpu.new Counted();
         try {
             container.start();
             counted.begin(container);
-            return watch(container, counted, attempt);
+            HarnessOutcome outcome = watch(container, counted, attempt);
+            if (listsFiles) {
+                copyOut(container.getContainerId(), Tracer.USED_FILES, attempt);
+            }
+            return outcome;
         } catch (RuntimeException | IOException | TimeoutException e) {
             // A daemon that stops causes many kinds of exceptions.
             if (Thread.currentThread().isInterrupted() || isCausedByInterrupt(e)) {
@@ -387,7 +392,8 @@ public final class DockerEngine implements Engine {
         }
         container.writeLog(attempt.console());
         copyConsole(container.getContainerId(), attempt.console());
-        Optional<Path> store = copyStore(container.getContainerId(), attempt);
+        Optional<Path> store =
+                copyOut(container.getContainerId(), "store", attempt) ? attempt.store() : Optional.empty();
         return hasEnded
                 ? ended(state, store, attempt.console())
                 : new HarnessOutcome.TimedOut(store, TracerReport.lastSeen(attempt.directory()));
@@ -446,12 +452,13 @@ public final class DockerEngine implements Engine {
         }
     }
 
-    private Optional<Path> copyStore(String id, Attempt attempt) throws IOException {
-        try (TarArchiveInputStream tar = open(id, "store")) {
+    /** Returns whether the container had this file or directory. */
+    private boolean copyOut(String id, String name, Attempt attempt) throws IOException {
+        try (TarArchiveInputStream tar = open(id, name)) {
             new Unpacker(MAX_STORE_BYTES, MAX_STORE_FILES).unpack(tar, attempt.directory());
+            return true;
         } catch (DockerException e) {
-            return Optional.empty();
+            return false;
         }
-        return attempt.store();
     }
 }

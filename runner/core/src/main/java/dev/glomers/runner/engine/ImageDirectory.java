@@ -6,6 +6,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.commons.io.FileUtils;
@@ -35,8 +36,12 @@ record ImageDirectory(Path path) implements AutoCloseable {
         return Files.writeString(path.resolve("hosts"), text.append('\n'));
     }
 
-    /** Moves the harness's store into another directory, which may be on another file system. Links stay links. */
-    void moveStoreTo(Path directory) throws IOException {
+    /** Moves the store and the tracer's list into another directory, which may be on another file system. Links stay links. */
+    void moveOutputTo(Path directory) throws IOException {
+        Path list = path.resolve(Tracer.USED_FILES);
+        if (Files.isRegularFile(list, LinkOption.NOFOLLOW_LINKS)) {
+            Files.move(list, directory.resolve(Tracer.USED_FILES), StandardCopyOption.REPLACE_EXISTING);
+        }
         Path store = path.resolve("store");
         if (!Files.isDirectory(store, LinkOption.NOFOLLOW_LINKS)) {
             return;

@@ -223,15 +223,12 @@ public final class LocalEngine implements Engine {
             try {
                 return await(process.command(command), attempt);
             } finally {
-                directory.moveStoreTo(attempt.directory());
+                directory.moveOutputTo(attempt.directory());
             }
         }
     }
 
-    private ProcessBuilder process(Attempt attempt, Path directory) throws IOException {
-        if (isTraced()) {
-            Files.createDirectories(directory.resolve(Tracer.USED_FILES).resolveSibling(""));
-        }
+    private ProcessBuilder process(Attempt attempt, Path directory) {
         ProcessBuilder process = new ProcessBuilder()
                 .directory(directory.toFile())
                 .redirectErrorStream(true)

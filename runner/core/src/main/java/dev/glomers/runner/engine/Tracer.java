@@ -27,8 +27,8 @@ public final class Tracer {
     /** With this option, the tracer lists only the files of a harness's nodes. Images up to 1.7 lack it. */
     static final String LISTS_PROGRAM = "-K";
 
-    /** Where it lists them, below the directory of the test. The caller has to create {@code store}. */
-    static final String USED_FILES = "store/used-files";
+    /** Where it lists them, beside the store. A directory {@code store} that exists too early would change the history. */
+    static final String USED_FILES = "used-files";
 
     private final String program;
     private final BlockingQueue<Integer> freeCores;
