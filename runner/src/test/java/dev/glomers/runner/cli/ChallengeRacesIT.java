@@ -148,6 +148,10 @@ class ChallengeRacesIT {
                 "--verbose");
         assertTrue(resumed.out().contains("in the search for races)"), resumed::toString);
         assertEquals(List.of(), onlyCell().warnings());
+
+        String node = directory.resolve("node").toString();
+        Printed grown = run(SUITE, "--node", node, "--only=1", "--resume", "--repeats=2", "--race-budget=2s");
+        assertTrue(grown.err().contains("--race-budget: there 1.0 s"), grown::toString);
     }
 
     @Test

@@ -79,7 +79,7 @@ public record RunOptions(
         return new RunOptions(jobs, retries, failsDisturbed, packsStores, isFailFast, runsTwice, other);
     }
 
-    /** The flags that can change a result, with their values, unless these are the defaults. */
+    /** The flags that can change the result of any test, with their values, unless these are the defaults. */
     public SortedMap<String, String> flags() {
         SortedMap<String, String> flags = new TreeMap<>();
         if (runsTwice) {
@@ -88,17 +88,17 @@ public record RunOptions(
         if (failsDisturbed) {
             flags.put("--fail-disturbed", "set");
         }
-        races.budget()
-                .ifPresent(budget ->
-                        flags.put("--race-budget", Timing.show(budget.time()) + (budget.isCpuTime() ? " of CPU" : "")));
         return flags;
     }
 
-    /** The same for one test. */
+    /** The same for one test. Only a test has a budget for races, so a search that was cut short may resume with another. */
     SortedMap<String, String> flagsOf(Cell cell) {
         SortedMap<String, String> flags = flags();
         if (raceTested().contains(cell.id())) {
             flags.put("the search for races", "wanted");
+            races.budget()
+                    .ifPresent(budget -> flags.put(
+                            "--race-budget", Timing.show(budget.time()) + (budget.isCpuTime() ? " of CPU" : "")));
         }
         return flags;
     }
