@@ -45,12 +45,12 @@ class Node:
     description: str
 
     @property
-    def half(self) -> str:
+    def set_name(self) -> str:
         return self.source.parent.name
 
     @property
     def name(self) -> str:
-        return f"{self.half}/{self.source.name}"
+        return f"{self.set_name}/{self.source.name}"
 
     @property
     def language(self) -> Language:

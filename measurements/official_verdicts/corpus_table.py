@@ -55,12 +55,12 @@ def counts(rows: list[Row], engine: str) -> list[object]:
 
 
 def headline(rows: list[Row], engines: list[str]) -> str:
-    halves = {half: [row for row in rows if row.node.half == half] for half in dict.fromkeys(row.node.half for row in rows)}
-    plain = table(["half", "nodes", "always fail on plain Maelstrom", "always pass", "mixed", "errors"], (
-        [half, len(own), sum(row.passes == 0 and not row.has_plain_error for row in own), sum(row.passes == len(row.plain) for row in own),
-         sum(row.is_mixed for row in own), sum(row.has_plain_error for row in own)] for half, own in halves.items()))
-    agreement = table(["engine", "half", "agree", "mixed", "correct nodes accused", "errors"],
-                      ([ENGINE_TITLES[engine], half, *counts(own, engine)] for engine in engines for half, own in halves.items()))
+    sets = {name: [row for row in rows if row.node.set_name == name] for name in dict.fromkeys(row.node.set_name for row in rows)}
+    plain = table(["set", "nodes", "always fail on plain Maelstrom", "always pass", "mixed", "errors"], (
+        [name, len(own), sum(row.passes == 0 and not row.has_plain_error for row in own), sum(row.passes == len(row.plain) for row in own),
+         sum(row.is_mixed for row in own), sum(row.has_plain_error for row in own)] for name, own in sets.items()))
+    agreement = table(["engine", "set", "agree", "mixed", "correct nodes accused", "errors"],
+                      ([ENGINE_TITLES[engine], name, *counts(own, engine)] for engine in engines for name, own in sets.items()))
     return f"{agreement}\n\n{plain}" if engines else plain
 
 
@@ -87,8 +87,9 @@ def page(rows: list[Row], engines: list[str], version: str, seed: int) -> str:
         headline(rows, engines),
         "## Method",
         prose(f"""`measurements/official-verdicts` wrote this page. The nodes and their options are in `measurements/official_verdicts`,
-            and their descriptions are model-labelled. The engines are developed against the first half, and the second half was
-            kept aside. {engine_method}"""),
+            and their descriptions are model-labelled. The engines are developed against the first set, and the second set was
+            kept aside. The third consists of nodes that were aimed at weak spots, and the engines are developed against it too.
+            {engine_method}"""),
         prose(f"""Plain Maelstrom is random, so its column counts the passes in {len(rows[0].plain)} tries. An engine agrees if it
             fails a node that always fails there, or passes one that always passes. Every verdict but `valid` is a failure. A node
             with mixed results may do either, and is counted separately. So is an error, which is a test that could not take place.
