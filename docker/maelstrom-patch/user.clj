@@ -7,7 +7,7 @@
 (when glomers.patching/known-release?
   (require 'glomers.readers 'glomers.nemeses)
   (when (Boolean/getBoolean "glomers.traced")
-    (require 'glomers.pipes 'glomers.starts))
+    (require 'glomers.pipes 'glomers.starts 'glomers.hops))
   (when (System/getenv "GLOMERS_STORAGE")
     (require 'glomers.launch)))
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tests what a node's reads of stdin return, and the option -y. An argument names another tracer.
+# Tests what a node's reads of stdin return, and the options -y and -Y. An argument names another tracer.
 # shellcheck disable=SC2016 # the node prints $ for a line break
 set -uo pipefail
 build=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../build" && pwd)
@@ -7,7 +7,7 @@ tracer=${1:-$build/virtual-time}
 source "$build/../test/checks.bash"
 
 # Takes commands on stdin, and prints the node's lines.
-node() { timeout $((60 * ${SLOWER:-1})) "$tracer" -n "$@" | sed -n 's/^output //p'; }
+node() { timeout $((60 * ${SLOWER:-1})) "$tracer" -n "$@" | sed -n 's/^\(output\|log\) //p'; }
 
 reads() { printf '1000000000 %b\n' "$1" | node "$build/streams" reads | xargs; }
 expect 'a line arrives in one read' 'ab$' "$(reads 'ab')"
@@ -22,5 +22,18 @@ expect 'with -y, they do' yes "$(grep -q '^[ab][ab]' <<<"$mixed" && echo yes)"
 expect 'and nothing is lost' 400 "$(tr -cd ab <<<"$mixed" | wc -c)"
 expect 'the seed decides where' "$mixed" "$(print -y)"
 expect 'another seed mixes other lines' yes "$([[ $mixed != "$(print -y -s 2)" ]] && echo yes)"
+
+# Says whether the threads mix their lines under this option if they print in this way, and how many letters arrive.
+mixing() {
+  local lines
+  lines=$(echo '<9000000000' | node "$1" "$build/streams" threads "$2")
+  echo "$(grep -q '^[ab][ab]' <<<"$lines" && echo mixed || echo whole) $(tr -cd ab <<<"$lines" | wc -c)"
+}
+expect 'with -Y, write mixes lines' 'mixed 400' "$(mixing -Y write)"
+for way in writev pwritev2 duplicate stderr; do
+  expect "so does $way" 'mixed 400' "$(mixing -Y $way)"
+  expect "but not with -y" 'whole 400' "$(mixing -y $way)"
+done
+expect 'a write to another pipe keeps the processor' 'whole 400' "$(mixing -Y pipe)"
 
 summarize

@@ -20,6 +20,22 @@ expect 'the number of processors' '1 1 1 1 cpu0' \
 expect 'the processors of a process' 'Cpus_allowed: 1 Cpus_allowed_list: 0' \
   "$(sealed -p 1 grep Cpus_allowed /proc/self/status)"
 
+count_processors='nproc; getconf _NPROCESSORS_ONLN; grep -c ^processor /proc/cpuinfo; grep -c "^cpu[0-9]" /proc/stat'
+unsealed() { timeout $((60 * ${SLOWER:-1})) "$tracer" "$@" 2>&1 | xargs; }
+for machine in sealed unsealed; do
+  expect "with -X, the processors of a machine that is $machine" '5 5 5 5' \
+    "$($machine -p 1 -X 5 sh -c "$count_processors")"
+  expect 'its threads run on the first one' 'cpu 0 0, 5 allowed, 0 is allowed cpu 0 0, 5 allowed, 0 is allowed' \
+    "$($machine -p 1 -X 5 "$build/surroundings" processor)"
+  expect 'but can be pinned to another' 'pinned pinned' "$($machine -p 1 -X 5 "$build/surroundings" pinning)"
+  expect 'and find no limit on their CPU time' 0 \
+    "$($machine -X 5 sh -c 'cat /sys/fs/cgroup/cpu.* /sys/fs/cgroup/cpu/cpu.* 2>/dev/null | wc -c')"
+done
+expect 'the five processors of a process' 'Cpus_allowed: 1f Cpus_allowed_list: 0-4' \
+  "$(sealed -X 5 grep Cpus_allowed /proc/self/status)"
+expect '-G sets only the variable that is missing' 'own default' \
+  "$(SET=own sealed -G SET=default -G MISSING=default printenv SET MISSING)"
+
 # Where addresses stay random, as in a container, so does the stack's.
 stack=$(LAST=intact sealed "$build/surroundings" stack)
 expect 'the environment is intact' intact "${stack#* }"

@@ -5,24 +5,13 @@
   scheduler decides between which of these writes the node reads. Here, the seed does. The simulator's StdinReads has the same job."
   (:require [cheshire.core :as json]
             [glomers.patching :refer [wrap!]]
+            [glomers.rules :as rules]
             [glomers.seeds :as seeds]
             [maelstrom.net :as net]
             [maelstrom.process :as process])
   (:import (java.io OutputStream)
            (java.util Random)
            (java.util.concurrent.locks LockSupport)))
-
-; How often a node reads the beginning of a message before the rest is written.
-(def ^:private early-share 0.2)
-
-; How often it reads a message so late that the next one is there too, if that follows closely.
-(def ^:private late-share 0.5)
-
-; A process needs about this long to wake up and read.
-(def ^:private wake-up-nanos 100000)
-
-; The size of the buffers of Java through which Maelstrom writes.
-(def ^:private block-bytes 8192)
 
 (defn- let-node-read!
   "The clock only moves once all threads wait, so the node has read after the shortest sleep that the tracer does not take for a yield."
@@ -40,9 +29,9 @@
   "Returns the first message, and those that come before the node reads it."
   [network node ^Random random first-message]
   (loop [messages [first-message]]
-    (if-let [follower (when (< (.nextDouble random) late-share)
+    (if-let [follower (when (< (.nextDouble random) rules/late-read-share)
                         (when (= 1 (count messages))
-                          (LockSupport/parkNanos wake-up-nanos))
+                          (LockSupport/parkNanos rules/wake-up-nanos))
                         (when (due? network node)
                           (net/recv! network node 0)))]
       (recur (conj messages follower))
@@ -50,9 +39,9 @@
 
 (defn- write! [^OutputStream stdin ^Random random message]
   (let [line (.getBytes ^String (json/generate-string message))]
-    (doseq [from (range 0 (alength line) block-bytes)]
-      (.write stdin line (int from) (int (min block-bytes (- (alength line) from))))
-      (when (< (.nextDouble random) early-share)
+    (doseq [from (range 0 (alength line) rules/block-bytes)]
+      (.write stdin line (int from) (int (min rules/block-bytes (- (alength line) from))))
+      (when (< (.nextDouble random) rules/early-read-share)
         (let-node-read! stdin)))
     (.write stdin (int \newline))))
 

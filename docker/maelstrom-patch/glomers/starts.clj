@@ -1,18 +1,18 @@
 (ns glomers.starts
   "Gives the start of a test in virtual time the order that it has on the real clock, where starting a process takes time."
-  (:require [glomers.patching :refer [wrap!]])
+  (:require [glomers.patching :refer [wrap!]]
+            [glomers.rules :as rules])
   (:import (java.util.concurrent CountDownLatch TimeUnit)))
 
 ; Maelstrom waits as long for an init_ok, so the test has failed by then.
 (def ^:private max-wait-seconds 10)
 
-; On the real clock, Maelstrom sends its next request this long after the last init_ok, or later.
-(def ^:private after-init-ms 20)
-
 ; This counts the nodes whose init is not in their queue yet. The first init tells how many there are.
 (def ^:private uninitialized (promise))
 
-(defn- init? [{:keys [src body]}]
+(defn init?
+  "Whether this is the message with which Maelstrom initializes a node."
+  [{:keys [src body]}]
   (and (= "init" (:type body)) (re-matches #"c\d+" src)))
 
 ; A node's message to a peer waits until every node has its init, since the peer may not even be on the network before.
@@ -36,5 +36,5 @@
          (fn [client message timeout-ms]
            (let [response (call client message timeout-ms)]
              (when (= "init" (:type (:body message)))
-               (Thread/sleep (long after-init-ms)))
+               (.sleep TimeUnit/NANOSECONDS rules/after-init-nanos))
              response))))

@@ -15,9 +15,6 @@ extern bool is_controlled;
 // This is true if faults must have the effects that they had up to Glomers 1.3, on which stored failures depend.
 extern bool has_earlier_model;
 
-// This is true if threads sometimes lose the processor before they print, as syscalls/descheduling.h describes.
-extern bool deschedules_writers;
-
 // Syscalls with lower numbers than this are counted.
 enum { MAX_COUNTED_SYSCALL = 512 };
 

@@ -22,6 +22,7 @@
 #include "machine/image.h"
 #include "machine/ipc_ids.h"
 #include "machine/mounts.h"
+#include "machine/processor.h"
 #include "machine/shared_files.h"
 #include "machine/used_files.h"
 #include "net/name_server.h"
@@ -51,7 +52,7 @@ enum { MAX_OWN_DIRECTORIES = 8 };
 
 static const char usage[] =
     "usage: virtual-time [-s SEED] [-t NANOS] [-e SECONDS] [-p N] [-b CPU] [-r REPORT]\n"
-    "                    [-O NANOS] [-Z NANOS] [-W NANOS] [-P] [-y]\n"
+    "                    [-O NANOS] [-Z NANOS] [-W NANOS] [-P] [-y|-Y] [-X N] [-G NAME=VALUE]...\n"
     "                    [-n [-a ADDRESS [-w|-l] [-i POLICY] [-u FILE]]]\n"
     "                    [-U UID:GID] [-f HOSTS] [-c SECONDS] [-H NAME [-B N] [-m DIRECTORY] [-o DIRECTORY]... [-k PATH]...\n"
     "                    [-g DIRECTORY]... [-I ROOT [-A IDS] [-S TABLE] [-V VOLUME]...] [-j MODE] [-J OPTION]...]\n"
@@ -66,7 +67,10 @@ static const char usage[] =
     "  -Z  when the machine was last rebooted, so that its monotonic clocks began again\n"
     "  -W  with -H: what the wall clock showed when the node's previous life last ran, in nanoseconds since 1970\n"
     "  -P  faults have the effects that they had up to Glomers 1.3\n"
-    "  -y  a node's threads sometimes lose the processor before they print\n"
+    "  -Y  a node's threads sometimes lose the processor before they print to stdout or stderr\n"
+    "  -y  as -Y, but only before write(1, ...), as in Glomers 1.7\n"
+    "  -X  programs see this many processors\n"
+    "  -G  sets an environment variable, unless it is set\n"
     "  -p  runs everything on one CPU: the nth of those that it may use, from 0\n"
     "  -b  the number of the CPU on which a node starts, before it gets the first line\n"
     "  -r  a file for what happened, as JSON\n"
@@ -120,13 +124,31 @@ static _Noreturn void fail_with_usage(void) {
     exit(EXIT_BAD_USAGE);
 }
 
+static int parse_processors(const char *text) {
+    uint64_t count = parse_number(text);
+    if (count < 1 || count > MAX_PROCESSORS) {
+        fprintf(stderr, "virtual-time: -X needs a number from 1 to %d, found %s\n", MAX_PROCESSORS, text);
+        exit(EXIT_BAD_USAGE);
+    }
+    return (int) count;
+}
+
+// The command inherits the tracer's environment.
+static void set_default_variable(const char *assignment) {
+    const char *equals = strchr(assignment, '=');
+    char *name = equals ? strndup(assignment, (size_t) (equals - assignment)) : NULL;
+    if (!name || setenv(name, equals + 1, 0)) fail_with_usage();
+    free(name);
+}
+
 // Holds the options that take effect only after all of them have been parsed.
 struct options {
     char **command;
     const char *report_path, *record_path, *used_files_path, *listed_program, *policy, *account;
     const char *host_name, *machine_directory, *address, *more_hosts, *registry, *image;
     const char *timed_directory, *disk_directory, *own_directories[MAX_OWN_DIRECTORIES];
-    int own_directory_count;
+    int own_directory_count, processors;
+    enum descheduling deschedules;
     bool compares, cuts_power, is_node, has_address, needs_test_network, needs_loopback;
     nanos start, date;
     int64_t clock_offset, uptime_offset;
@@ -137,8 +159,8 @@ struct options {
 static struct options parse_options(int argc, char **argv) {
     struct options options = {.policy = "refuse", .date = DEFAULT_DATE, .startup_cpu = ANY_CPU};
     for (int option;
-         (option =
-              getopt(argc, argv, "+s:t:e:O:Z:W:Pyp:b:r:na:wli:u:U:f:T:d:D:E:F:c:H:B:m:o:k:g:I:A:S:V:j:J:R:M:L:K:CNv"))
+         (option = getopt(argc, argv,
+                          "+s:t:e:O:Z:W:PyYX:G:p:b:r:na:wli:u:U:f:T:d:D:E:F:c:H:B:m:o:k:g:I:A:S:V:j:J:R:M:L:K:CNv"))
          > 0;) {
         switch (option) {
         case 's': seed = parse_number(optarg); break;
@@ -148,7 +170,10 @@ static struct options parse_options(int argc, char **argv) {
         case 'Z': options.uptime_offset = (int64_t) (UPTIME_AFTER_REBOOT - FIRST_UPTIME - parse_number(optarg)); break;
         case 'W': end_of_earlier_life = parse_number(optarg); break;
         case 'P': has_earlier_model = true; break;
-        case 'y': deschedules_writers = true; break;
+        case 'y': options.deschedules = STDOUT_WRITES; break;
+        case 'Y': options.deschedules = ALL_OUTPUT; break;
+        case 'X': options.processors = parse_processors(optarg); break;
+        case 'G': set_default_variable(optarg); break;
         case 'p': pin_to_cpu(parse_number(optarg)); break;
         case 'b': options.startup_cpu = parse_number(optarg); break;
         case 'r': options.report_path = optarg; break;
@@ -249,6 +274,8 @@ int main(int argc, char **argv) {
     create_shared_memory(seed, options.start, options.date);
     shared->clock_offset = options.clock_offset;
     shared->uptime_offset = options.uptime_offset;
+    shared->deschedules = options.deschedules;
+    shared->processors = options.host_name && !options.processors ? 1 : options.processors;
     if (options.used_files_path) list_used_files_in(options.used_files_path, options.listed_program);
     if (options.record_path) start_recording(options.record_path);
     if (options.has_address) set_isolation_policy(options.policy);

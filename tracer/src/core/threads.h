@@ -21,6 +21,11 @@ struct group_list {
     uint32_t ids[MAX_GROUPS];
 };
 
+// Identifies a file, a pipe or a terminal on the host.
+struct file_id {
+    uint64_t device, inode;
+};
+
 // Describes a traced process. Only the tracer sees this table.
 struct process {
     pid_t pid, ppid;               // These are the kernel's ids of the process and of its parent.
@@ -49,6 +54,9 @@ struct process {
 
     // The program has set this action for SIGSEGV.
     struct signal_action fault_action;
+
+    // These were its stdout and its stderr when its program started.
+    struct file_id output_files[2];
 };
 
 enum { MAX_PROCESSES = 1024 };

@@ -22,8 +22,7 @@
 static enum mode { PLAIN, OPTIONS, ASK, LEARN, USE, MODE_COUNT } mode;
 static const char *const mode_names[MODE_COUNT] = {"plain", "options", "ask", "learn", "use"};
 
-// Each option is left out if the user's options contain one of its texts. On one processor, a JVM chooses the serial
-// collector by itself.
+// Each option is left out if the user's options contain one of its texts.
 static const struct cheap_option {
     const char *option, *unless[4];
 } cheap_options[] = {

@@ -67,7 +67,7 @@ static bool is_shown_in_sys(const char *path) {
 }
 
 bool is_hidden_path(const char *path) {
-    if (!shared->sealed.is_enabled) return false;
+    if (!shared->sealed.is_enabled) return shared->processors && is_processor_limit_path(path);
     if (starts_with(path, "/proc/")) return !is_shown_in_proc(path);
     return starts_with(path, "/sys/") && !is_shown_in_sys(path);
 }

@@ -106,7 +106,9 @@ static void write_meminfo(FILE *to) {
 static void write_stat(FILE *to) {
     nanos tick = SECOND / 100, busy = shared->now / CPU_TIME_DIVISOR / tick;
     nanos idle = (shared->now + clock_origin(CLOCK_MONOTONIC)) / tick - busy;
-    fprintf(to, "cpu  %lu 0 0 %lu 0 0 0 0 0 0\ncpu0 %lu 0 0 %lu 0 0 0 0 0 0\n", busy, idle, busy, idle);
+    fprintf(to, "cpu  %lu 0 0 %lu 0 0 0 0 0 0\n", busy, (busy + idle) * shared->processors - busy);
+    fprintf(to, "cpu0 %lu 0 0 %lu 0 0 0 0 0 0\n", busy, idle);
+    for (int i = 1; i < shared->processors; i++) fprintf(to, "cpu%d 0 0 0 %lu 0 0 0 0 0 0\n", i, busy + idle);
     fprintf(to, "intr 0\nctxt 0\nbtime %llu\nprocesses %lu\nprocs_running 1\nprocs_blocked 0\n",
             (clock_origin(CLOCK_REALTIME) - clock_origin(CLOCK_MONOTONIC)) / SECOND, counters.processes);
 }
@@ -131,6 +133,7 @@ static const char mountinfo[] =
 static const struct substitute {
     const char *name, *text;
     void (*write)(FILE *to);
+    bool counts_processors;  // A machine that is not sealed has this one too, if its processors are fixed.
 } substitutes[] = {
     {"/etc/hosts", .write = write_hosts},
     {"/etc/hostname", .write = write_host_name},
@@ -139,11 +142,11 @@ static const struct substitute {
     {"/proc/sys/kernel/hostname", .write = write_host_name},
     {"/proc/sys/kernel/random/boot_id", .write = write_boot_id},
     {"/proc/meminfo", .write = write_meminfo},
-    {"/proc/stat", .write = write_stat},
-    {"/proc/cpuinfo", .write = write_cpuinfo},
-    {"/sys/devices/system/cpu/online", .text = "0\n"},
-    {"/sys/devices/system/cpu/possible", .text = "0\n"},
-    {"/sys/devices/system/cpu/present", .text = "0\n"},
+    {"/proc/stat", .write = write_stat, .counts_processors = true},
+    {"/proc/cpuinfo", .write = write_cpuinfo, .counts_processors = true},
+    {"/sys/devices/system/cpu/online", .write = write_processor_list, .counts_processors = true},
+    {"/sys/devices/system/cpu/possible", .write = write_processor_list, .counts_processors = true},
+    {"/sys/devices/system/cpu/present", .write = write_processor_list, .counts_processors = true},
     {"/sys/devices/system/cpu/offline", .text = "\n"},
     {"/proc/mounts", .text = mounts},
     {"/proc/cmdline", .text = "root=/dev/sda1\n"},
@@ -193,7 +196,11 @@ static const struct substitute *find_substitute(const char *name) {
 bool has_substitute(const char *name) { return find_substitute(name); }
 
 const char *sealed_substitute(const char *path) {
-    if (!host_name || *path != '/') return NULL;
+    if (*path != '/') return NULL;
+    if (!host_name) {
+        const struct substitute *found = shared->processors ? find_substitute(path) : NULL;
+        return found && found->counts_processors ? create_substitute(found) : NULL;
+    }
     const char *setting = kernel_setting(path);
     if (setting) return create_substitute(&(struct substitute){.text = setting});
     pid_t pid = starts_with(path, "/proc/") ? atoi(path + strlen("/proc/")) : 0;

@@ -1,6 +1,7 @@
 // Rewrites the files in /proc that contain process ids or times, as proc(5) describes them. proc_files.h describes the
 // interface.
 #include "machine/proc_files.h"
+#include "machine/processor.h"
 
 #include "base/log.h"
 #include "base/proc.h"
@@ -40,7 +41,8 @@ static bool write_sealed_usage(FILE *to, const char *line) {
     bool is_size = starts_with(line, "VmPeak") || starts_with(line, "VmSize");
     bool is_resident = starts_with(line, "VmHWM") || starts_with(line, "VmRSS") || starts_with(line, "RssAnon");
     if (strstr(line, "ctxt_switches:")) fprintf(to, "%.*s:\t0\n", length, line);
-    else if (starts_with(line, "Cpus_allowed")) fprintf(to, "%.*s:\t%d\n", length, line, !strstr(line, "_list"));
+    else if (starts_with(line, "Cpus_allowed:")) fprintf(to, "Cpus_allowed:\t%lx\n", processor_mask());
+    else if (starts_with(line, "Cpus_allowed_list:")) fputs("Cpus_allowed_list:\t", to), write_processor_list(to);
     else if (starts_with(line, "SigQ")) fputs("SigQ:\t0/18446744073709551615\n", to);
     else if (starts_with(line, "Vm") || starts_with(line, "Rss"))
         fprintf(to, "%.*s:\t%8d kB\n", length, line, is_size ? SEALED_SIZE_KB : is_resident ? SEALED_RESIDENT_KB : 0);

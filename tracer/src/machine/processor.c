@@ -1,4 +1,4 @@
-// Gives a sealed machine a single processor. processor.h describes the interface.
+// Shows programs a fixed number of processors. processor.h describes the interface.
 #include "machine/processor.h"
 
 #include "base/proc.h"
@@ -13,6 +13,8 @@
 #include <errno.h>
 #include <sched.h>
 #include <string.h>
+
+uint64_t processor_mask(void) { return UINT64_MAX >> (MAX_PROCESSORS - shared->processors); }
 
 void on_getcpu(struct thread *t) {
     if (redirect_to_shim(t)) return;
@@ -31,8 +33,8 @@ static bool has_target(struct thread *t) {
 }
 
 void on_sched_getaffinity(struct thread *t) {
-    if (!shared->sealed.is_enabled) return on_pid_args(t);
-    const uint64_t mask = 1;
+    if (!shared->processors) return on_pid_args(t);
+    const uint64_t mask = processor_mask();
     unsigned size = (unsigned) syscall_arg(t, 1);
     if (!size || size % sizeof mask) return return_from_syscall(t, -EINVAL);
     if (!has_target(t)) return return_from_syscall(t, -ESRCH);
@@ -41,43 +43,62 @@ void on_sched_getaffinity(struct thread *t) {
 
 // The real affinity does not change, so the thread stays on the tracer's processor.
 void on_sched_setaffinity(struct thread *t) {
-    if (!shared->sealed.is_enabled) return on_pid_args(t);
-    unsigned char first_cpus = 0;
-    if ((unsigned) syscall_arg(t, 1) && !read_memory(t, syscall_arg(t, 2), &first_cpus, sizeof first_cpus))
+    if (!shared->processors) return on_pid_args(t);
+    uint64_t mask = 0;
+    unsigned size = (unsigned) syscall_arg(t, 1);
+    if (size && !read_memory(t, syscall_arg(t, 2), &mask, size < sizeof mask ? size : sizeof mask))
         return return_from_syscall(t, -EFAULT);
     if (!has_target(t)) return return_from_syscall(t, -ESRCH);
-    return_from_syscall(t, first_cpus & 1 ? 0 : -EINVAL);
+    return_from_syscall(t, mask & processor_mask() ? 0 : -EINVAL);
 }
 
 // With rseq, the kernel would write the real processor's number into the thread's memory, and would abort a critical
 // section whenever the host preempts the thread. Programs do without the call, as they do before Linux 4.18.
 void on_rseq(struct thread *t) { return_from_syscall(t, -ENOSYS); }
 
-// Returns the value of a field of /proc/cpuinfo that varies between processors or over time, or else null.
-static const char *fixed_value(const char *line) {
-    static const char *const fields[][2] = {
-        {"processor", "0"},      {"physical id", "0"},    {"core id", "0"},        {"apicid", "0"},
-        {"siblings", "1"},       {"cpu cores", "1"},      {"initial apicid", "0"}, {"cpu MHz", "1000.000"},
-        {"bogomips", "2000.00"}, {"BogoMIPS", "2000.00"},
+void write_processor_list(FILE *to) {
+    if (shared->processors == 1) fputs("0\n", to);
+    else fprintf(to, "0-%d\n", shared->processors - 1);
+}
+
+// Writes a line of the host's /proc/cpuinfo, with a fixed value if it varies between processors or over time.
+static void write_cpuinfo_line(FILE *to, const char *line, int processor) {
+    const struct {
+        const char *name;
+        int value;
+        const char *decimals;
+    } fields[] = {
+        {"processor", processor, ""},
+        {"physical id", 0, ""},
+        {"core id", processor, ""},
+        {"apicid", processor, ""},
+        {"initial apicid", processor, ""},
+        {"siblings", shared->processors, ""},
+        {"cpu cores", shared->processors, ""},
+        {"cpu MHz", 1000, ".000"},
+        {"bogomips", 2000, ".00"},
+        {"BogoMIPS", 2000, ".00"},
     };
-    for (size_t i = 0; i < sizeof fields / sizeof *fields; i++)
-        if (starts_with(line, fields[i][0])) return fields[i][1];
-    return NULL;
+    for (size_t i = 0; i < sizeof fields / sizeof *fields; i++) {
+        if (!starts_with(line, fields[i].name)) continue;
+        fprintf(to, "%.*s: %d%s\n", (int) strcspn(line, ":"), line, fields[i].value, fields[i].decimals);
+        return;
+    }
+    fprintf(to, "%s\n", line);
 }
 
 // The model and the features stay those of the host, because the program's instructions run on it. The frequency is
 // that of the emulated cycle counter.
 void write_cpuinfo(FILE *to) {
-    char text[8192];
-    read_proc(text, sizeof text, "cpuinfo");
-    char *end_of_first = strstr(text, "\n\n");
+    char first[8192], lines[sizeof first];
+    read_proc(first, sizeof first, "cpuinfo");
+    char *end_of_first = strstr(first, "\n\n");
     if (end_of_first) *end_of_first = 0;
-    for (char *line = strtok(text, "\n"); line; line = strtok(NULL, "\n")) {
-        const char *value = fixed_value(line);
-        if (value) fprintf(to, "%.*s: %s\n", (int) strcspn(line, ":"), line, value);
-        else fprintf(to, "%s\n", line);
+    for (int processor = 0; processor < shared->processors; processor++) {
+        memcpy(lines, first, sizeof lines);
+        for (char *line = strtok(lines, "\n"); line; line = strtok(NULL, "\n")) write_cpuinfo_line(to, line, processor);
+        putc('\n', to);
     }
-    putc('\n', to);
 }
 
 bool is_host_processor_path(const char *path) {
@@ -85,4 +106,8 @@ bool is_host_processor_path(const char *path) {
     if (!starts_with(path, prefix)) return false;
     const char *rest = path + strlen(prefix);
     return strcmp(rest, "0") && strcmp(rest, "0/") && (isdigit((unsigned char) *rest) || starts_with(rest, "freq"));
+}
+
+bool is_processor_limit_path(const char *path) {
+    return starts_with(path, "/sys/fs/cgroup/") && starts_with(strrchr(path, '/'), "/cpu.");
 }

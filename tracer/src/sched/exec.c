@@ -18,6 +18,7 @@
 #include "races/follow.h"
 #include "sched/lifecycle.h"
 #include "shared/run_queue.h"
+#include "syscalls/descheduling.h"
 
 #include <elf.h>
 #include <signal.h>
@@ -104,6 +105,7 @@ void on_exec_event(struct thread *t) {
     release_from_debugger(t->process, -1);
     open_memory(t->process);
     account_exec(t->process);
+    note_output_files(t->process);
     apply_set_user_id(t);
     int status = run_to_syscall_exit(t);
     if (!WIFSTOPPED(status)) return on_exit_event(t, status);

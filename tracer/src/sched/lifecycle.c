@@ -74,6 +74,7 @@ void on_clone_event(struct thread *parent, int event) {
         created->fault_action = old->fault_action;
         created->next_stub = old->next_stub;
         created->groups = old->groups;
+        memcpy(created->output_files, old->output_files, sizeof created->output_files);
         memcpy(created->tried_sites, old->tried_sites, sizeof created->tried_sites);
         created->shares_memory = flags & CLONE_VM || event == PTRACE_EVENT_VFORK;
         created->vfork_parent = event == PTRACE_EVENT_VFORK ? parent->tid : 0;

@@ -11,9 +11,9 @@
 // A thread is descheduled before one in this many writes.
 enum { WRITES_PER_DESCHEDULING = 32 };
 
-// A node with a controller has steps with goals. Its log must not change its run, so only its stdout counts.
-static inline bool is_descheduling_fd(int fd) {
-    return fd == STDOUT_FILENO || (fd == STDERR_FILENO && shared->goal == NEVER);
+// Any descriptor may be a duplicate of stdout or stderr. The tracer finds that out once the draw has chosen a write.
+static inline bool may_be_output(int fd) {
+    return shared->deschedules == ALL_OUTPUT || (shared->deschedules == STDOUT_WRITES && fd == STDOUT_FILENO);
 }
 
 // Returns until when a thread has to wait before it writes this many bytes, which is mostly not at all. The wait

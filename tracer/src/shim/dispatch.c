@@ -20,7 +20,7 @@ static bool shim_sysinfo(struct syscall *call) {
 // The kernel checks the pointers. machine/processor.h says why the results are 0.
 static bool shim_getcpu(struct syscall *call) {
     call->number = raw_syscall(call);
-    for (int i = 0; i < 2 && !call->number && shared->sealed.is_enabled; i++)
+    for (int i = 0; i < 2 && !call->number && shared->processors; i++)
         if (call->args[i]) *(unsigned *) call->args[i] = 0;
     return true;
 }

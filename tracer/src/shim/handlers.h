@@ -26,7 +26,7 @@ bool shim_set_timerfd(struct thread *t, struct syscall *call);
 // because the program may repeat it until another thread reacts.
 bool shim_read(struct thread *t, struct syscall *call);
 
-// Handles a write to stdout or stderr that cannot block, unless the thread may lose the processor before it.
+// Handles a write that cannot block, unless the thread may lose the processor before it.
 bool shim_write(struct syscall *call);
 
 // Handles poll, epoll_wait and epoll_pwait, whose timeouts are in milliseconds.

@@ -101,9 +101,10 @@ bool shim_path_call(struct thread *t, struct syscall *call, int index) {
 
 static bool is_special_path(const char *name) {
     bool needs = starts_with(name, "/proc") || starts_with(name, "/dev");
+    if (shared->processors) needs |= starts_with(name, "/sys/");
     if (shared->sealed.is_enabled)
-        needs |= starts_with(name, "/sys/") || starts_with(name, "/etc/hostname")
-                 || starts_with(name, "/etc/machine-id") || starts_with(name, "/etc/mtab");
+        needs |= starts_with(name, "/etc/hostname") || starts_with(name, "/etc/machine-id")
+                 || starts_with(name, "/etc/mtab");
     for (int i = 0; i < REPLACED_FILE_COUNT; i++) needs |= starts_with(name, replaced_files[i]);
     for (; *name; name++) needs |= starts_with(name, CPP_LIBRARY) || starts_with(name, DOTNET_LIBRARY);
     return needs;

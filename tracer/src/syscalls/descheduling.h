@@ -5,9 +5,16 @@
 // lock, or between a read and a write of shared data. If each thread ran until it waits, that would never happen.
 #pragma once
 
+#include "core/threads.h"
 #include "shared/state.h"
 
 #include <stdbool.h>
+
+// Returns whether the filter has to stop this syscall for every descriptor, because it may print.
+bool may_print(long number);
+
+// Remembers which files are the stdout and the stderr of a process that has just called execve.
+void note_output_files(struct process *p);
 
 // Looks at any syscall before its handler does. Returns true if it has dealt with the thread, whose syscall is then
 // dispatched again later, or made again in the shim.

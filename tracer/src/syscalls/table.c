@@ -256,10 +256,14 @@ static const struct rule sealed_rules[] = {
     {SYS_statfs, on_statfs},
     {SYS_fstatfs, on_statfs},
     {SYS_execve, on_execve},
-    {SYS_getcpu, on_getcpu},
-    {SYS_rseq, on_rseq},
     {SYS_getrlimit, on_resource_limit},
     {SYS_setrlimit, on_resource_limit},
+};
+
+// These syscalls stop only if programs do not see the host's processors.
+static const struct rule processor_rules[] = {
+    {SYS_getcpu, on_getcpu},
+    {SYS_rseq, on_rseq},
 };
 
 // These syscalls stop only if accounts are simulated.
@@ -361,6 +365,8 @@ static void call_handler(struct thread *t) {
         if (rules[i].number == number) return rules[i].handle(t);
     for (size_t i = 0; i < COUNT(sealed_rules); i++)
         if (sealed_rules[i].number == number) return sealed_rules[i].handle(t);
+    for (size_t i = 0; i < COUNT(processor_rules); i++)
+        if (processor_rules[i].number == number) return processor_rules[i].handle(t);
     for (size_t i = 0; i < COUNT(account_rules); i++)
         if (account_rules[i].number == number) return account_rules[i].handle(t);
     for (size_t i = 0; i < COUNT(disk_rules); i++)
@@ -451,20 +457,20 @@ static void add_ioctl_rule(struct filter *f) {
     add_return(f, SECCOMP_RET_ERRNO | ENOTTY);
 }
 
-// Stops a write to this stream, so that its instruction is redirected to the shim.
-static void add_descheduling_rule(struct filter *f, int fd) {
+// Stops a write to stdout, so that its instruction is redirected to the shim.
+static void add_stdout_rule(struct filter *f) {
     enum { LENGTH = 4 };
-    if (!deschedules_writers) return;
+    if (shared->deschedules != STDOUT_WRITES) return;
     add_test(f, BPF_JEQ, SYS_write, LENGTH);
     add_load(f, offsetof(struct seccomp_data, args[0]));
-    add_return_if_equal(f, fd, SECCOMP_RET_TRACE);
+    add_return_if_equal(f, STDOUT_FILENO, SECCOMP_RET_TRACE);
     add_load(f, offsetof(struct seccomp_data, nr));
 }
 
 // Lets a write to a standard stream pass, if it would stop only because other writes take time.
 static void add_stream_rule(struct filter *f, int number) {
     enum { LENGTH = 4 };
-    if (!is_timed_call(number) || is_disk_simulated() || is_watched_call(number)) return;
+    if (!is_timed_call(number) || is_disk_simulated() || is_watched_call(number) || may_print(number)) return;
     add_test(f, BPF_JEQ, number, LENGTH);
     add_load(f, offsetof(struct seccomp_data, args[0]));
     add_test(f, BPF_JGE, FIRST_TIMED_FD, 1);
@@ -480,7 +486,8 @@ static bool has_rule(const struct rule *table, size_t count, int number) {
 
 // Returns what the filter does with a syscall that matches no conditional rule.
 static unsigned action_for(int number) {
-    if (has_rule(rules, COUNT(rules), number) || is_volume_call(number) || is_timed_call(number)
+    if (has_rule(rules, COUNT(rules), number) || is_volume_call(number) || is_timed_call(number) || may_print(number)
+        || (shared->processors && has_rule(processor_rules, COUNT(processor_rules), number))
         || ((is_disk_simulated() || is_watched_call(number)) && has_rule(disk_rules, COUNT(disk_rules), number))
         || (shared->sealed.is_enabled && has_rule(sealed_rules, COUNT(sealed_rules), number))
         || (number == SYS_execve && has_list_of_used_files())
@@ -523,8 +530,7 @@ bool install_seccomp_filter(void) {
     add_load(&f, offsetof(struct seccomp_data, nr));
     add_conditional_rules(&f);
     add_ioctl_rule(&f);
-    add_descheduling_rule(&f, STDOUT_FILENO);
-    if (!is_controlled) add_descheduling_rule(&f, STDERR_FILENO);
+    add_stdout_rule(&f);
     add_stream_rule(&f, SYS_write);
     add_stream_rule(&f, SYS_writev);
     add_actions(&f);

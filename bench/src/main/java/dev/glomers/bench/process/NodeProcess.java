@@ -4,6 +4,7 @@ import dev.glomers.bench.process.os.ProcessFamily;
 import dev.glomers.bench.process.os.Processors;
 import dev.glomers.bench.process.os.Uninterrupted;
 import dev.glomers.bench.process.program.NodeCommand;
+import dev.glomers.bench.sim.EngineRules;
 import dev.glomers.bench.sim.NodeLife;
 import dev.glomers.bench.sim.NodeLine;
 import dev.glomers.bench.sim.Packet;
@@ -175,8 +176,8 @@ public final class NodeProcess implements RunningNode {
     private void writeStdin() throws IOException, InterruptedException {
         try (OutputStream out = process.getOutputStream()) {
             for (byte[] line = stdin.take(); line != POISON; line = stdin.take()) {
-                for (int from = 0; from < line.length; from += Packet.BLOCK_BYTES) {
-                    out.write(line, from, Math.min(Packet.BLOCK_BYTES, line.length - from));
+                for (int from = 0; from < line.length; from += EngineRules.BLOCK_BYTES) {
+                    out.write(line, from, Math.min(EngineRules.BLOCK_BYTES, line.length - from));
                     out.flush();
                 }
                 out.write('\n');

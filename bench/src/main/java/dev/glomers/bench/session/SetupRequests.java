@@ -6,6 +6,7 @@ import dev.glomers.bench.client.OnError;
 import dev.glomers.bench.client.RpcClient;
 import dev.glomers.bench.explain.SetupFailure;
 import dev.glomers.bench.plan.Role;
+import dev.glomers.bench.sim.EngineRules;
 import dev.glomers.bench.sim.FaultModel;
 import dev.glomers.bench.sim.NodeProblem;
 import dev.glomers.bench.sim.Seconds;
@@ -29,8 +30,6 @@ import tools.jackson.databind.node.ObjectNode;
  * Sends the requests that nodes must answer before a test can begin: Maelstrom's {@code init}, and a workload's setup.
  */
 record SetupRequests(Cluster cluster) {
-    /** Maelstrom sends its next request 20 ms or more after the last {@code init_ok}, and nodes finish their start meanwhile. */
-    private static final long AFTER_INIT_NANOS = 20_000_000;
 
     private interface Request {
         /** @param done takes what is wrong with the response; empty if it is correct */
@@ -51,8 +50,8 @@ record SetupRequests(Cluster cluster) {
                     done.accept(problem);
                 }));
         if (cluster.plan().faultModel().isAtLeast(FaultModel.V5)) {
-            long endNanos = cluster.loop().nowNanos() + AFTER_INIT_NANOS;
-            cluster.loop().schedule(AFTER_INIT_NANOS, () -> {});
+            long endNanos = cluster.loop().nowNanos() + EngineRules.AFTER_INIT_NANOS;
+            cluster.loop().schedule(EngineRules.AFTER_INIT_NANOS, () -> {});
             cluster.loop().runUntil(() -> cluster.loop().nowNanos() >= endNanos);
         }
     }

@@ -28,10 +28,15 @@ public enum FaultModel {
      * Such nodes see what they would on Maelstrom: its JSON, its writes to stdin, its order of one sender's messages, its
      * pause after init, and its seq-kv and lww-kv. Their threads can lose the processor when they print.
      */
-    V5(5);
+    V5(5),
+    /**
+     * Such nodes see several processors, and their threads can also lose the processor when they log. Runtimes get the
+     * settings that they need for virtual time.
+     */
+    V6(6);
 
     /** The model of new tests. */
-    public static final FaultModel LATEST = V5;
+    public static final FaultModel LATEST = V6;
 
     private final int version;
 

@@ -29,9 +29,6 @@ final class Inbox {
     /** How long Maelstrom's reader waits for a message before it looks whether its node was killed. */
     private static final long READ_NANOS = 1_000_000_000;
 
-    /** A process needs about this long to wake up and read. A message that is due by then follows closely. */
-    private static final long WAKE_UP_NANOS = 100_000;
-
     private final Network network;
     private final EventLoop loop;
     private final String id;
@@ -204,7 +201,7 @@ final class Inbox {
     /** Whether another message can follow closely on one that is delivered at this time. */
     private boolean mayBeFollowed(long deliveryNanos) {
         long nextDueNanos = waiting.isEmpty() ? Long.MAX_VALUE : waiting.element().dueNanos;
-        return Math.min(nextDueNanos, nothingBeforeNanos) <= deliveryNanos + WAKE_UP_NANOS;
+        return Math.min(nextDueNanos, nothingBeforeNanos) <= deliveryNanos + EngineRules.WAKE_UP_NANOS;
     }
 
     /**
@@ -232,7 +229,7 @@ final class Inbox {
             // Before the node can send itself an answer. A client stops reading once it has its answer.
             readNext();
         }
-        boolean isFollowed = held != null && held.deliveryNanos <= loop.nowNanos() + WAKE_UP_NANOS;
+        boolean isFollowed = held != null && held.deliveryNanos <= loop.nowNanos() + EngineRules.WAKE_UP_NANOS;
         if (isFollowed && receiver.readsLate(packet)) {
             unread.add(packet);
         } else {

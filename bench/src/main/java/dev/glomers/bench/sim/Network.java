@@ -43,7 +43,6 @@ public final class Network {
     static final long NANOS_PER_MILLI = 1_000_000;
 
     private static final int MAX_LISTED = 10;
-    private static final long MIN_HOP_NANOS = 100_000;
 
     private final EventLoop loop;
     private final Latency latency;
@@ -456,7 +455,7 @@ public final class Network {
     /** The delay of what is no packet, such as a window update. It needs no random number. */
     long meanDelayNanos(String src, String dest) {
         boolean involvesClient = Packet.isClient(src) || Packet.isClient(dest);
-        return MIN_HOP_NANOS + (involvesClient ? 0 : latency.meanMillis() * NANOS_PER_MILLI);
+        return EngineRules.MIN_HOP_NANOS + (involvesClient ? 0 : latency.meanMillis() * NANOS_PER_MILLI);
     }
 
     /** @param fault the name under which the dropped messages are counted */
@@ -563,16 +562,9 @@ public final class Network {
     public interface HopDelay {
         HopDelay NONE = random -> 0;
 
-        /**
-         * For the virtual clock: 0.1 ms plus an exponentially distributed time with a mean of 0.12 ms. Request and
-         * reply together take as long as between a node and a service of the real Maelstrom on a quiet machine (at
-         * least 0.2 ms, median 0.4 ms).
-         *
-         * <p>Without a delay, no two ops would overlap at latency 0, and tests would miss races. With a longer one, a
-         * node that makes thousands of requests to {@code lin-kv} for one op would miss timeouts that it meets on
-         * Maelstrom.
-         */
-        HopDelay PIPES = random -> MIN_HOP_NANOS + (long) (-StrictMath.log(1 - random.nextDouble()) * 120_000);
+        /** For the virtual clock. See {@link EngineRules#MIN_HOP_NANOS}. */
+        HopDelay PIPES = random -> EngineRules.MIN_HOP_NANOS
+                + (long) (-StrictMath.log(1 - random.nextDouble()) * EngineRules.MEAN_EXTRA_HOP_NANOS);
 
         long drawNanos(RandomGenerator random);
     }

@@ -25,9 +25,6 @@ public final class Packet {
     /** The key that marks a segment in a {@link #logLine}. It is outside the body, where no node can write it. */
     public static final String SEGMENT = "segment";
 
-    /** Maelstrom writes a longer message to stdin in blocks of this size, which is that of Java's buffers. */
-    public static final int BLOCK_BYTES = 8192;
-
     private static final long NO_ID = -1;
 
     private final String src;

@@ -67,7 +67,7 @@ class FaultModelTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'#: written-by 1.5.0', V3", "'#: bug lost-element', V3", "'# By a user', V5"})
+    @CsvSource({"'#: written-by 1.5.0', V3", "'#: bug lost-element', V3", "'# By a user', V6"})
     void aScenarioOfAJavaProtocolKeepsTheModelThatEarlierReleasesDidNotState(String comment, FaultModel model)
             throws IOException {
         Path file = Files.writeString(directory.resolve("saved.txt"), "test -w echo --program echo\n" + comment + "\n");

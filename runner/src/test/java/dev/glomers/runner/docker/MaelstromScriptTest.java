@@ -71,6 +71,12 @@ final class MaelstromScriptTest {
     }
 
     @Test
+    void underTheTracerTheProcessorsOfTheNodesDoNotCount() throws Exception {
+        Map<String, String> traced = Map.of("JAVA_TOOL_OPTIONS", "-Dglomers.traced=true");
+        assertTrue(started("8", "exit 1", traced).contains(TWO_PROCESSORS));
+    }
+
+    @Test
     void theNumberThatTheUserSetStays() throws Exception {
         Map<String, String> set = Map.of("JAVA_TOOL_OPTIONS", "-Xss1m -XX:ActiveProcessorCount=3");
         assertFalse(started("1", limit("max"), set).contains("ActiveProcessorCount"));

@@ -1,5 +1,6 @@
 package dev.glomers.bench.process.tracer;
 
+import dev.glomers.bench.sim.EngineRules;
 import dev.glomers.bench.sim.Packet;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
@@ -8,20 +9,13 @@ import java.util.SplittableRandom;
 /**
  * Decides what each read of a node's stdin returns. Maelstrom writes a message in blocks, then its line break, and then at
  * once the next message that is due. Whether the node reads between two of these writes is up to the kernel's scheduler,
- * and here to the seed. The patch's {@code pipes.clj} does the same for Maelstrom in virtual time, and
- * {@code results/measurements.md} has the measurements to which the shares are fitted.
+ * and here to the seed. The patch's {@code pipes.clj} does the same for Maelstrom in virtual time.
  *
  * <p>Each choice follows from the seed and the message's id, so it is the same whether or not the node runs ahead.
  */
 record StdinReads(long seed) {
-    /** How often a node reads the beginning of a message before Maelstrom has written the rest. */
-    private static final double EARLY_SHARE = 0.2;
-
-    /** How often it reads a message so late that the next one is there too, if that follows closely. */
-    private static final double LATE_SHARE = 0.5;
-
     boolean isLate(Packet message) {
-        return new SplittableRandom(seed + message.id()).nextDouble() < LATE_SHARE;
+        return new SplittableRandom(seed + message.id()).nextDouble() < EngineRules.LATE_READ_SHARE;
     }
 
     /** The text of a {@link TracerCommand.Input} with these messages, of which the node reads all but the last late. */
@@ -33,9 +27,9 @@ record StdinReads(long seed) {
             }
             SplittableRandom random = new SplittableRandom(~seed + message.id());
             byte[] line = message.stdinLine();
-            for (int from = 0; from < line.length; from += Packet.BLOCK_BYTES) {
-                input.write(line, from, Math.min(Packet.BLOCK_BYTES, line.length - from));
-                if (random.nextDouble() < EARLY_SHARE) {
+            for (int from = 0; from < line.length; from += EngineRules.BLOCK_BYTES) {
+                input.write(line, from, Math.min(EngineRules.BLOCK_BYTES, line.length - from));
+                if (random.nextDouble() < EngineRules.EARLY_READ_SHARE) {
                     input.write(TracerProtocol.END_OF_WRITE);
                 }
             }

@@ -7,6 +7,7 @@ import dev.glomers.bench.process.os.UserAccount;
 import dev.glomers.bench.process.program.NodeCommand;
 import dev.glomers.bench.process.races.NodeThreads;
 import dev.glomers.bench.process.volume.TestVolumes;
+import dev.glomers.bench.sim.EngineRules;
 import dev.glomers.bench.sim.FaultModel;
 import dev.glomers.bench.sim.MachineState;
 import dev.glomers.bench.sim.NodeLife;
@@ -134,7 +135,7 @@ public record TracedProgram(
         command.addAll(machine.tracerFlags(ownStorage));
         Map<String, String> environment = new TreeMap<>();
         if (settings.preempts()) {
-            // These runtimes would start one thread for the node's one processor, and all tasks would pause with it.
+            // These runtimes would start one thread where a node sees one processor, and all tasks would pause with it.
             environment.put("GOMAXPROCS", "4");
             environment.put("TOKIO_WORKER_THREADS", "4");
         }
@@ -202,9 +203,7 @@ public record TracedProgram(
         Collections.addAll(command, "-b", Integer.toString(OneCore.next()));
         Collections.addAll(command, "-a", node.addresses().get(0));
         command.addAll(monitoring.tracerFlags(temporary));
-        if (hasMaelstromsPipes(life)) {
-            command.add("-y");
-        }
+        command.addAll(EngineRules.tracerFlags(settings.faultModel(), !life.isServer()));
         if (settings.faultModel() == FaultModel.V1) {
             command.add("-P");
         } else {

@@ -68,7 +68,6 @@ public final class DockerEngine implements Engine {
     private final Optional<NodeJarImage> withNodeJar;
     private final ContainerCpu cpu = new ContainerCpu();
     private @Nullable GlomersImage imageOfTests;
-    private boolean canListFiles;
 
     /**
      * Also removes containers that killed runs left behind.
@@ -166,13 +165,10 @@ public final class DockerEngine implements Engine {
 
     /** Why {@code virtual-time}, with this path in the image, can't trace programs; empty if it can. Takes a second. */
     public Optional<String> tracerProblem(String tracer) {
-        Optional<CommandContainer.Ended> ended = CommandContainer.run(
-                image, List.of(tracer, Tracer.DESCHEDULES, Tracer.LISTS_PROGRAM, "/bin/true", "true"), host());
-        canListFiles =
-                ended.filter(it -> it.exitCode() != Tracer.EXIT_BAD_USAGE).isPresent();
-        if (ended.isPresent() && !canListFiles) {
-            ended = CommandContainer.run(image, List.of(tracer, Tracer.DESCHEDULES, "true"), host());
-        }
+        List<String> command = new ArrayList<>(List.of(tracer));
+        command.addAll(Tracer.RULES);
+        command.add("true");
+        Optional<CommandContainer.Ended> ended = CommandContainer.run(image, command, host());
         if (ended.isEmpty()) {
             return Optional.of("the image has no tracer; build it again with glomers image build");
         }
@@ -243,8 +239,8 @@ public final class DockerEngine implements Engine {
         if (tooNew.isPresent()) {
             return new HarnessOutcome.Failed(tooNew.get());
         }
-        Optional<UsedFiles> used = attempt.used()
-                .filter(files -> isTraced() && canListFiles && test.plan().hasProcesses());
+        Optional<UsedFiles> used =
+                attempt.used().filter(files -> isTraced() && test.plan().hasProcesses());
         HarnessOutcome outcome = run(test, attempt, used.isPresent() ? Tracer.listingOptions(argv(test)) : List.of());
         Optional<NodeMounts> mounts = ContainerLaunch.mounts(test.plan());
         // The digest of the image stands for all other files.

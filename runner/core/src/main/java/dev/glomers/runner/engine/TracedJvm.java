@@ -1,5 +1,6 @@
 package dev.glomers.runner.engine;
 
+import dev.glomers.bench.sim.EngineRules;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -44,7 +45,7 @@ final class TracedJvm {
     /** The options for the harness. Its collections don't depend on the limit until the heap is about to reach it. */
     static List<String> harnessOptions(long maxHeapMib) {
         long initialMib = Math.min(INITIAL_HEAP_MIB, maxHeapMib);
-        return List.of(
+        List<String> options = List.of(
                 "-XX:+UseSerialGC",
                 // By default, both generations are sized by the machine's memory, and grow in proportion to the limit.
                 "-Xms" + initialMib + "m",
@@ -64,5 +65,7 @@ final class TracedJvm {
                 "-Dclojure.spec.skip-macros=true",
                 // Halves the number of programs that the harness starts.
                 "-Djdk.lang.Process.launchMechanism=VFORK");
+        return Stream.concat(options.stream(), EngineRules.patchOptions().stream())
+                .toList();
     }
 }

@@ -2,9 +2,12 @@ package dev.glomers.runner.engine;
 
 import dev.glomers.bench.jepsen.TracerReport;
 import dev.glomers.bench.process.cache.UsedFiles;
+import dev.glomers.bench.sim.EngineRules;
+import dev.glomers.bench.sim.FaultModel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -18,16 +21,13 @@ import java.util.stream.IntStream;
  * undisturbed by others.
  */
 public final class Tracer {
-    /** With this option, the threads of nodes can lose the processor when they print. Images up to 1.6 lack it. */
-    static final String DESCHEDULES = "-y";
+    /** The options that give nodes the simulator's rules. The tracer of an image up to 1.7 rejects them. */
+    static final List<String> RULES = EngineRules.tracerFlags(FaultModel.LATEST, true);
 
     /** The tracer exits with this code if it does not know an option. */
     static final int EXIT_BAD_USAGE = 2;
 
-    /** With this option, the tracer lists only the files of a harness's nodes. Images up to 1.7 lack it. */
-    static final String LISTS_PROGRAM = "-K";
-
-    /** Where it lists them, beside the store. A directory {@code store} that exists too early would change the history. */
+    /** Where it lists the files of nodes, beside the store. A directory {@code store} that exists too early would change the history. */
     static final String USED_FILES = "used-files";
 
     private final String program;
@@ -42,7 +42,7 @@ public final class Tracer {
 
     /** The further options with which the tracer lists the files of the nodes of a harness that has these arguments. */
     static List<String> listingOptions(List<String> argv) {
-        return List.of("-L", USED_FILES, LISTS_PROGRAM, argv.get(argv.indexOf("--bin") + 1));
+        return List.of("-L", USED_FILES, "-K", argv.get(argv.indexOf("--bin") + 1));
     }
 
     /** Moves the entries of a tracer's list into {@code files}. See {@link UsedFiles#addFrom(Path, Function)}. */
@@ -73,17 +73,10 @@ public final class Tracer {
             }
         };
         try {
-            return test.run(
-                    List.of(
-                            program,
-                            DESCHEDULES,
-                            "-s",
-                            Long.toString(seed),
-                            "-p",
-                            Integer.toString(core),
-                            "-r",
-                            TracerReport.FILE),
-                    freeCore);
+            List<String> words = new ArrayList<>(List.of(program));
+            words.addAll(RULES);
+            words.addAll(List.of("-s", Long.toString(seed), "-p", Integer.toString(core), "-r", TracerReport.FILE));
+            return test.run(words, freeCore);
         } finally {
             freeCore.run();
         }

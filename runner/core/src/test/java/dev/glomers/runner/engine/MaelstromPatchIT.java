@@ -9,6 +9,7 @@ import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultDefinition;
 import dev.glomers.bench.nemesis.FaultTiming;
+import dev.glomers.bench.sim.EngineRules;
 import dev.glomers.bench.simulation.Simulation;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.History;
@@ -111,6 +112,47 @@ final class MaelstromPatchIT {
         String printed = run(program, Map.of("JAVA_TOOL_OPTIONS", "-Dglomers.traced=true"));
 
         assertTrue(printed.endsWith("({:valid? true} :raced :raced)\n"), printed);
+    }
+
+    @Test
+    void eachMessageTakesAHopInWhichOnlyOtherSendersOvertakeIt() throws Exception {
+        write("jepsen", "core.clj", "(ns jepsen.core) (defn run! [test] test)");
+        write("maelstrom", "net.clj", """
+                (ns maelstrom.net)
+                (defn latency-compare [a b] 0)
+                (defn send! [network message] (.add (get-in @network [:queues (:dest message)]) message) network)
+                """);
+        // The hops take long, so that all messages are under way together on a busy machine, too.
+        String program = """
+                (require 'glomers.hops)
+                (jepsen.core/run! {})
+                (let [queue   (java.util.concurrent.LinkedBlockingQueue.)
+                      network (atom {:queues {"n0" queue}})
+                      sent    (vec (for [number (range 60)] {:src (str "s" (mod number 20)) :dest "n0" :number number}))
+                      began   (System/nanoTime)
+                      _       (run! #(maelstrom.net/send! network %) sent)
+                      earliest (.take queue)
+                      waited  (- (System/nanoTime) began)
+                      arrived (into [earliest] (repeatedly 59 #(.take queue)))]
+                  {:waited (>= waited 200000000), :overtaken (not= sent arrived), :in-order (= (group-by :src sent) (group-by :src arrived))})
+                """;
+        String rules = "-Dglomers.rules.min-hop-nanos=200000000 -Dglomers.rules.mean-extra-hop-nanos=200000000";
+
+        String printed = run(program, Map.of("JAVA_TOOL_OPTIONS", rules));
+
+        assertTrue(printed.endsWith("{:waited true, :overtaken true, :in-order true}\n"), printed);
+    }
+
+    @Test
+    void thePatchReadsEachConstantOfTheSimulator() throws Exception {
+        String program = """
+                (require 'glomers.rules)
+                (doseq [[name value] (sort (ns-publics 'glomers.rules))] (println (str "-Dglomers.rules." name "=" @value)))
+                """;
+
+        String printed = run(program, Map.of("JAVA_TOOL_OPTIONS", String.join(" ", EngineRules.patchOptions())));
+
+        assertTrue(printed.endsWith("\n" + String.join("\n", EngineRules.patchOptions()) + "\n"), printed);
     }
 
     @Test
