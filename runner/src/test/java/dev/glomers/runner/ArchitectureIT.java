@@ -123,7 +123,7 @@ final class ArchitectureIT {
             "plan.{NetworkMode,OptionDomain,OptionType,StartDate,TestOption,Validity}",
             "nemesis.{Fault,FaultReach,FaultScopes,FaultTiming,FaultTrait,Split}",
             "nemesis.{avoid.FaultPattern,avoid.FormerPatterns,coverage.InjectionCounts,point.ShortHash}",
-            "sim.{DiskOptions,FaultModel,Latency}",
+            "sim.{DiskOptions,EngineRules,FaultModel,Latency}",
             "workload.{CheckScope,Timeouts,Topology,WorkloadOptions,Workloads}",
             // What a test has recorded.
             "nemesis.{FaultHits,NodeResults,avoid.Injection,coverage.PointLedger}",

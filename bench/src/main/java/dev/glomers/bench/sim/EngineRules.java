@@ -81,6 +81,6 @@ public final class EngineRules {
         if (speaksMaelstrom) {
             flags.addAll(List.of("-Y", "-X", Integer.toString(PROCESSORS)));
         }
-        return flags;
+        return List.copyOf(flags);
     }
 }
