@@ -9,12 +9,16 @@
 
 enum { MAX_PROGRAMS = 64, COMMAND_SIZE = 512 };
 
+// The start of a process lasts for this many samples.
+enum { START_SECONDS = 2 };
+
 // All processes with the same command line count as one program.
 struct program {
     char command[COMMAND_SIZE];
     int processes;
     nanos cpu;             // This is the total of the processes that have exited.
     nanos busiest_second;  // No process has used more than this in one second of virtual time.
+    nanos slowest_start;   // No process has used more than this for its start, together with its descendants.
 };
 
 static struct program programs[MAX_PROGRAMS];
@@ -68,12 +72,26 @@ static nanos without_overhead(const struct process *p, nanos cpu) {
     return cpu > overhead ? cpu - overhead : 0;
 }
 
-static nanos cpu_of(struct process *p) {
+// Returns the CPU time of a process. It can include that of the children for which the process has waited.
+static nanos read_cpu(struct process *p, bool has_children) {
     char text[1024];
-    unsigned long user = 0, system = 0;
+    unsigned long user = 0, system = 0, children_user = 0, children_system = 0;
     char *name_end = read_proc(text, sizeof text, "%d/stat", p->pid) ? strrchr(text, ')') : NULL;
-    if (name_end) sscanf(name_end + 2, "%*c %*d %*d %*d %*d %*d %*u %*u %*u %*u %*u %lu %lu", &user, &system);
-    return without_overhead(p, (user + system) * SECOND / sysconf(_SC_CLK_TCK));
+    if (name_end)
+        sscanf(name_end + 2, "%*c %*d %*d %*d %*d %*d %*u %*u %*u %*u %*u %lu %lu %lu %lu", &user, &system,
+               &children_user, &children_system);
+    unsigned long ticks = user + system + (has_children ? children_user + children_system : 0);
+    return without_overhead(p, ticks * SECOND / sysconf(_SC_CLK_TCK));
+}
+
+static nanos cpu_of(struct process *p) { return read_cpu(p, false); }
+
+// A script that starts a node may run a compiler first, and then the node as its child.
+static nanos cpu_with_descendants(struct process *p) {
+    nanos cpu = read_cpu(p, true);
+    for (struct process *child = processes; child < processes + process_count; child++)
+        if (child->is_alive && child->ppid == p->pid) cpu += cpu_with_descendants(child);
+    return cpu;
 }
 
 // A node counts with all of its processes. For any other command, such as a test harness, only its children count.
@@ -105,8 +123,11 @@ void sample_cpu_usage(void) {
         nanos cpu = cpu_of(p);
         // The kernel's figure is rounded to ticks, and the overhead is not, so their difference can fall.
         if (cpu < p->cpu) cpu = p->cpu;
-        // The first two seconds do not count, because a program may take long to start.
-        if (++p->seconds > 2 && cpu - p->cpu > p->program->busiest_second) p->program->busiest_second = cpu - p->cpu;
+        // A program may take longer than a second to start, so its start has a figure of its own.
+        bool is_starting = ++p->seconds <= START_SECONDS;
+        nanos used = is_starting ? cpu_with_descendants(p) : cpu - p->cpu;
+        nanos *most = is_starting ? &p->program->slowest_start : &p->program->busiest_second;
+        if (used > *most) *most = used;
         p->cpu = cpu;
     }
 }
@@ -129,8 +150,10 @@ nanos measure_cpu_usage(nanos *busiest_second) {
 void write_cpu_usage(FILE *file) {
     const char *comma = "";
     for (struct program *program = programs; program < programs + MAX_PROGRAMS && *program->command; program++) {
-        fprintf(file, "%s\n  {\"command\": \"%s\", \"processes\": %d, \"cpuSeconds\": %.3f, \"busiestSecond\": %.3f}",
-                comma, program->command, program->processes, program->cpu / 1e9, program->busiest_second / 1e9);
+        fprintf(file, "%s\n  {\"command\": \"%s\", \"processes\": %d, \"cpuSeconds\": %.3f, ", comma, program->command,
+                program->processes, program->cpu / 1e9);
+        fprintf(file, "\"busiestSecond\": %.3f, \"startSeconds\": %.3f}", program->busiest_second / 1e9,
+                program->slowest_start / 1e9);
         comma = ",";
     }
 }

@@ -11,6 +11,7 @@ import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.nemesis.FaultTraffic;
 import dev.glomers.bench.nemesis.TestedFaults;
 import dev.glomers.bench.result.AssertionCoverage;
+import dev.glomers.bench.result.MessageWarnings;
 import dev.glomers.bench.result.TestEvidence;
 import dev.glomers.bench.result.TestMetrics;
 import dev.glomers.bench.result.TestResult;
@@ -180,7 +181,13 @@ public final class StoredRun {
         if (StoredEvidence.haveCheckersPassed(results)) {
             evidence.explanation().ifPresent(observed::add);
             if (!evidence.lacksRecovery()) {
-                observed.addAll(missedFaults(results, directory));
+                for (TestedFaults.Missed fault : missedFaults(results, directory)) {
+                    if (fault.isOnlyNoted()) {
+                        addIfNew(warnings, Warning.Kind.UNTESTED_FAULT, fault.text());
+                    } else {
+                        observed.add(Explanation.ofMissedFault(fault.name(), fault.text()));
+                    }
+                }
             }
         } else if (!results.valid().orElse(false)) {
             Optional<String> missingTool = MissingTools.describe(results);
@@ -210,7 +217,7 @@ public final class StoredRun {
                 false);
     }
 
-    private List<Explanation> missedFaults(EdnMap results, Path directory) {
+    private List<TestedFaults.Missed> missedFaults(EdnMap results, Path directory) {
         if (scene.isEmpty()) {
             return List.of();
         }
@@ -226,9 +233,7 @@ public final class StoredRun {
                     : new TestedFaults(effects);
             missed = tested.missed(faults, scene.get().nodes().size());
         }
-        return missed.stream()
-                .map(fault -> Explanation.ofMissedFault(fault.name(), fault.text()))
-                .toList();
+        return missed;
     }
 
     /** The totals of a Maelstrom without our patch include its services, so only its journal tells what nodes exchanged. */
@@ -278,6 +283,7 @@ public final class StoredRun {
         // Our bench has its warnings about the history in the results.
         if (!isOfBench(results) && history.isPresent()) {
             texts.addAll(HistoryWarnings.of(history.get()));
+            scene.ifPresent(known -> warnings.addAll(warningsAboutMessages(known)));
             if (results.valid().orElse(true)) {
                 texts.addAll(ErrorReplies.of(history.get(), false));
                 scene.flatMap(known -> UndoneTasks.inHistory(known, VerdictText.hasNoServerMessages(results.entries())))
@@ -299,6 +305,16 @@ public final class StoredRun {
             addIfNew(warnings, kind, String.valueOf(ofBench.get(i)));
         }
         return warnings;
+    }
+
+    private List<Warning> warningsAboutMessages(Scene known) {
+        MessageWarnings found = new MessageWarnings();
+        for (NetJournal.Event event : NetJournal.events(store.orElseThrow())) {
+            if (event.isSend()) {
+                found.sent(StoredSpacetime.message(event.what()), event.timeNanos());
+            }
+        }
+        return found.in(known);
     }
 
     private static void addIfNew(List<Warning> warnings, Warning.Kind kind, String text) {

@@ -1,12 +1,15 @@
 package dev.glomers.bench.jepsen;
 
+import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.tracer.NodeCpu;
 import dev.glomers.bench.sim.Seconds;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,10 +21,17 @@ import tools.jackson.databind.json.JsonMapper;
  * How often programs slept beyond the tracer's control or seemed to wait in a loop, and the CPU time of nodes, also
  * in a busy second.
  *
+ * @param startSeconds the CPU time of the slowest start of a node
  * @param firstCause a sentence that names the program and the syscall of the first sleep or loop; may be empty
  */
 public record TracerReport(
-        long sleeps, long loops, double firstLoopSeconds, double nodeSeconds, double busiestSecond, String firstCause) {
+        long sleeps,
+        long loops,
+        double firstLoopSeconds,
+        double nodeSeconds,
+        double busiestSecond,
+        double startSeconds,
+        String firstCause) {
     /** Where the tracer writes its report on a whole harness, below the directory of the test. */
     public static final String FILE = "store/virtual-time.json";
 
@@ -34,16 +44,24 @@ public record TracerReport(
     }
 
     /** The warnings about a test with this time limit in seconds. */
-    public List<String> warnings(double timeLimit) {
-        List<String> warnings = new ArrayList<>();
+    public List<Warning> warnings(double timeLimit) {
+        List<Warning> warnings = new ArrayList<>();
         long guesses = guesses(timeLimit);
         if (guesses > 0) {
-            warnings.add(Sentences.more(
-                    "This test may not reproduce from its seed: " + Plural.of(guesses, "time")
-                            + ", a program waited in a way that virtual time can't control.",
-                    firstCause));
+            warnings.add(new Warning(
+                    Warning.Kind.REMARK,
+                    "",
+                    Sentences.more(
+                            "This test may not reproduce from its seed: " + Plural.of(guesses, "time")
+                                    + ", a program waited in a way that virtual time can't control.",
+                            firstCause)));
         }
-        NodeCpu.warning(busiestSecond).ifPresent(warnings::add);
+        Duration start = Duration.ofMillis(Math.round(startSeconds * 1000));
+        if (start.compareTo(TestPlan.MAELSTROM_INIT_TIMEOUT) > 0) {
+            Sentences advice = NodeCpu.slowStart(start, TestPlan.MAELSTROM_INIT_TIMEOUT);
+            warnings.add(new Warning(Warning.Kind.SLOW_START, "", advice.after("A node ")));
+        }
+        NodeCpu.warning(busiestSecond).ifPresent(text -> warnings.add(new Warning(Warning.Kind.NODE_CPU, "", text)));
         return warnings;
     }
 
@@ -75,11 +93,14 @@ public record TracerReport(
         String node = argv.get(argv.indexOf("--bin") + 1);
         double nodeSeconds = 0;
         double busiestSecond = 0;
+        double startSeconds = 0;
         for (JsonNode program : report.path("programs")) {
             if (program.path("command").asString("").contains(node)) {
                 nodeSeconds += program.path("cpuSeconds").asDouble();
                 busiestSecond =
                         Math.max(busiestSecond, program.path("busiestSecond").asDouble());
+                startSeconds =
+                        Math.max(startSeconds, program.path("startSeconds").asDouble(0));
             }
         }
         long sleeps = report.path("sleptInKernel").asLong();
@@ -90,6 +111,7 @@ public record TracerReport(
                 report.path("interruptedAt").asDouble(),
                 nodeSeconds,
                 busiestSecond,
+                startSeconds,
                 describe(report.path(sleeps > 0 ? "firstSleep" : "firstLoop")));
     }
 

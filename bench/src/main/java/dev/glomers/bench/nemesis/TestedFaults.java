@@ -2,6 +2,7 @@ package dev.glomers.bench.nemesis;
 
 import dev.glomers.bench.nemesis.FaultDefinition.NoEffect;
 import dev.glomers.bench.sim.Seconds;
+import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.history.ClientAssignment;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.text.Plural;
@@ -50,8 +51,16 @@ public final class TestedFaults {
         return effects;
     }
 
-    /** A fault of {@code --nemesis} that was not tested, the reason with its fix, and whether another seed may test it. */
-    public record Missed(String name, Sentences why, boolean isChance) {
+    /**
+     * A fault of {@code --nemesis} that was not tested, the reason with its fix, and whether another seed may test it.
+     *
+     * @param isOnlyNoted whether the test passes all the same
+     */
+    public record Missed(String name, Sentences why, boolean isChance, boolean isOnlyNoted) {
+        Missed(String name, Sentences why, boolean isChance) {
+            this(name, why, isChance, false);
+        }
+
         public String text() {
             return why.text();
         }
@@ -71,6 +80,13 @@ public final class TestedFaults {
     private boolean hadNoChance(Fault fault) {
         boolean couldMeetAny = fault.haltsNodes() || effects.traffic().betweenNodes() > 0;
         return couldMeetAny && effects.times(fault) > 0 && effects.of(fault).metNothing();
+    }
+
+    /** Whether a test passes although this fault met nothing. No challenge asks nodes to talk during a partition. */
+    public boolean isOnlyNoted(Fault fault) {
+        return fault == Fault.PARTITION
+                && Workloads.isOfChallenge(effects.scene().name())
+                && hadNoChance(fault);
     }
 
     /** The number of kills with a victim for which this holds. */
@@ -125,8 +141,12 @@ public final class TestedFaults {
                 ? "no request or message met a paused node"
                 : FaultEffect.verb(fault) + " no message, although the nodes exchanged "
                         + UnitFormat.count(effects.traffic().betweenNodes());
-        String cause = " was not tested: it was in force for "
+        String facts = " was in force for "
                 + Seconds.gap(TimeUnit.MILLISECONDS.toNanos(effects.of(fault).durationMs())) + ", and " + what;
+        if (isOnlyNoted(fault)) {
+            return new Missed(fault.label(), new Sentences("The fault " + fault.label() + facts, ""), true, true);
+        }
+        String cause = " was not tested: it" + facts;
         return missed(
                 fault,
                 Sentences.withHint(cause, "test for longer, at a higher rate, or with nemesis-timing: regular"),

@@ -120,8 +120,17 @@ public record TestResult(
                 && anomalies().stream().allMatch(anomaly -> anomaly.kind().equals(StatsChecker.NEVER_SUCCEEDED));
     }
 
+    /** Whether those checkers accept the history that Maelstrom has too. The test can fail all the same. */
+    public boolean isAcceptedByMaelstrom() {
+        return Stream.of(Checks.WORKLOAD, Checks.STATS, Checks.AVAILABILITY).allMatch(this::isAcceptedBy);
+    }
+
     private boolean isAcceptedByWorkload() {
-        return verdict.filter(known -> Boolean.TRUE.equals(Edn.at(known.results(), Checks.WORKLOAD, "valid?")))
+        return isAcceptedBy(Checks.WORKLOAD);
+    }
+
+    private boolean isAcceptedBy(String checker) {
+        return verdict.filter(known -> Boolean.TRUE.equals(Edn.at(known.results(), checker, "valid?")))
                 .isPresent();
     }
 

@@ -15,11 +15,15 @@ import dev.glomers.bench.process.load.MachineLoad;
 import dev.glomers.bench.process.nodelog.Panic;
 import dev.glomers.bench.process.tracer.NodeCpu;
 import dev.glomers.bench.result.EarlyEnd;
+import dev.glomers.bench.result.MessageWarnings;
 import dev.glomers.bench.result.TestEvidence;
 import dev.glomers.bench.result.TestMetrics;
 import dev.glomers.bench.result.TestResult;
+import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.FaultModel;
+import dev.glomers.bench.sim.NetworkLog;
 import dev.glomers.bench.sim.NetworkStats;
+import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
 import dev.glomers.bench.workload.Tolerance;
 import dev.glomers.bench.workload.Workload;
@@ -66,6 +70,7 @@ final class Findings {
     private final RecentLogs recentLogs;
     private final Recovery recovery;
 
+    private final MessageWarnings messageWarnings = new MessageWarnings();
     private final List<NodeFailure> crashes = new ArrayList<>();
     private final List<Explanation> observed = new ArrayList<>();
     private Optional<Scene> scene = Optional.empty();
@@ -100,6 +105,21 @@ final class Findings {
     /** Decides with this attempt's checkers whether the final reads are repeated. */
     Recovery recovery() {
         return recovery;
+    }
+
+    /** Takes the messages of nodes that Maelstrom could run too. A scenario can duplicate messages without a fault. */
+    NetworkLog messageLog(EventLoop loop) {
+        if (!setup.wantsAllWarnings || !plan.hasProcesses() || plan.hasServers() || schedule.hasScenario()) {
+            return NetworkLog.NONE;
+        }
+        return new NetworkLog() {
+            @Override
+            public void sent(Packet packet) {
+                if (!packet.isSegment()) {
+                    messageWarnings.sent(packet.message(), loop.nowNanos());
+                }
+            }
+        };
     }
 
     /** Call this after the last op. */
@@ -185,7 +205,9 @@ final class Findings {
         if (verdict.validity() == Validity.VALID) {
             evidence.explanation().ifPresent(observed::add);
             if (!schedule.hasScenario()) {
-                missedFaults().forEach(fault -> observed.add(Explanation.ofMissedFault(fault.name(), fault.text())));
+                missedFaults().stream()
+                        .filter(fault -> !fault.isOnlyNoted())
+                        .forEach(fault -> observed.add(Explanation.ofMissedFault(fault.name(), fault.text())));
             }
             if (schedule.isScripted()
                     && setup.warnsOfUnservedRequests
@@ -352,6 +374,7 @@ final class Findings {
                 Warning.Kind.ISOLATION,
                 isolationWarnings(hasFailed).stream().map(Sentences::text).toList());
         all.addAll(warnings.lateness());
+        all.addAll(messageWarnings.in(scene()));
         add(all, Warning.Kind.REMARK, workload.checker().warnings());
         add(all, Warning.Kind.REMARK, workload.client().get().warnings());
         add(all, Warning.Kind.REMARK, schedule.warnings());
@@ -362,7 +385,7 @@ final class Findings {
         add(all, Warning.Kind.REMARK, HistoryWarnings.of(history));
         add(
                 all,
-                Warning.Kind.REMARK,
+                Warning.Kind.UNTESTED_FAULT,
                 missedFaults().stream().map(TestedFaults.Missed::text).toList());
         add(all, Warning.Kind.UNCHECKED_ANOMALY, new UncheckedAnomalies(history, workload.checker()).withFixes());
         MachineLoad load = machineLoad.orElse(null);

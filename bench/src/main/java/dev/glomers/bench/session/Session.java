@@ -257,7 +257,7 @@ public final class Session {
             }
         }
         TestNetwork network = new TestNetwork(plan, loop, schedule);
-        Network wire = network.create(recorder, warnings, this::onStorm);
+        Network wire = network.create(findings.messageLog(loop).and(recorder), warnings, this::onStorm);
         network.startMocks(wire, workload);
 
         created = nodes.create(wire, recorder, warnings);

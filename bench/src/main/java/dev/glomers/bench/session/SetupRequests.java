@@ -6,6 +6,7 @@ import dev.glomers.bench.client.OnError;
 import dev.glomers.bench.client.RpcClient;
 import dev.glomers.bench.explain.SetupFailure;
 import dev.glomers.bench.plan.Role;
+import dev.glomers.bench.process.tracer.NodeCpu;
 import dev.glomers.bench.sim.FaultModel;
 import dev.glomers.bench.sim.NodeProblem;
 import dev.glomers.bench.sim.Seconds;
@@ -47,6 +48,7 @@ record SetupRequests(Cluster cluster) {
                 (id, client, done) -> initialize(id, client, problem -> {
                     if (problem.isEmpty()) {
                         reportInitTime(id, cluster.loop().nowNanos() - sentNanos);
+                        reportCpuTime(id);
                     }
                     done.accept(problem);
                 }));
@@ -90,6 +92,16 @@ record SetupRequests(Cluster cluster) {
         } else {
             cluster.warnings().info("Node " + id + " answered init after " + Seconds.shown(nanos));
         }
+    }
+
+    /** In virtual time, a node answers in time however long it computes. */
+    private void reportCpuTime(String id) {
+        Duration limit = initTimeout(id);
+        cluster.node(id)
+                .running()
+                .flatMap(node -> node.cpuTimeAbove(limit))
+                .map(time -> new NodeProblem(NodeProblem.Type.SLOW_START, id, NodeCpu.slowStart(time, limit)))
+                .ifPresent(cluster.warnings()::report);
     }
 
     /** Lets the workload prepare each node that serves clients. */

@@ -23,9 +23,9 @@ import java.util.function.Consumer;
 /** Builds the simulated network of a test, with its latency, its addresses and its mocks. */
 record TestNetwork(TestPlan plan, EventLoop loop, Schedule schedule) {
     /** @param onStorm is called if the nodes send messages without end while no virtual time passes */
-    Network create(SessionRecorder recorder, NodeWarnings warnings, Consumer<EndlessNodes> onStorm) {
+    Network create(NetworkLog observer, NodeWarnings warnings, Consumer<EndlessNodes> onStorm) {
         boolean isVirtual = plan.clock() == Clock.VIRTUAL;
-        NetworkLog log = schedule.observing(recorder);
+        NetworkLog log = schedule.observing(observer);
         Network network = new Network(
                 loop,
                 plan.latency(),

@@ -25,6 +25,9 @@ public record NodeProblem(Type type, String node, Sentences advice) {
         CRASHED(Kind.CRASH, "", "crashed"),
 
         SLOW_INIT(Kind.OTHER, "", "started slowly"),
+        SLOW_START(Kind.SLOW_START, "", "started too slowly"),
+        SECOND_REPLY(Kind.SECOND_REPLY, "", "answered a request twice"),
+        ENDLESS_RETRY(Kind.ENDLESS_RETRY, "", "retried without end"),
         RESTART_FAILED(Kind.OTHER, "was started again: ", "failed after a restart"),
         OTHER(Kind.OTHER, "", "");
 

@@ -99,6 +99,11 @@ public interface RunningNode {
      */
     default void setSuspended(boolean isSuspended) throws IOException {}
 
+    /** The CPU time of a node in virtual time, with that of its finished children, if it is more than this limit. */
+    default Optional<Duration> cpuTimeAbove(Duration limit) {
+        return Optional.empty();
+    }
+
     /** The CPU time that the node's running processes have used, if it is known. It differs between runs. */
     default Duration cpuTime() {
         return Duration.ZERO;

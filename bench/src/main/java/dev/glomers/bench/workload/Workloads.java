@@ -29,6 +29,13 @@ public final class Workloads {
         UNIQUE_IDS;
 
         final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');
+
+        boolean isOfChallenge() {
+            return switch (this) {
+                case BROADCAST, ECHO, G_COUNTER, KAFKA, TXN_RW_REGISTER, UNIQUE_IDS -> true;
+                case G_SET, LIN_KV, PN_COUNTER, TXN_LIST_APPEND -> false;
+            };
+        }
     }
 
     private Workloads() {}
@@ -40,6 +47,12 @@ public final class Workloads {
     /** The names of Maelstrom's workloads and of ours. */
     public static List<String> builtInNames() {
         return Stream.concat(names().stream(), OURS.stream()).sorted().toList();
+    }
+
+    /** Whether one of the Gossip Glomers challenges has this workload. */
+    public static boolean isOfChallenge(String name) {
+        return Stream.of(OfMaelstrom.values())
+                .anyMatch(workload -> workload.label.equals(name) && workload.isOfChallenge());
     }
 
     /** Whether Maelstrom does not have this workload. */

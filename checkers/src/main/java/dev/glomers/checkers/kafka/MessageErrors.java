@@ -110,7 +110,29 @@ final class MessageErrors {
      * @throws IllegalStateException if all polls of a log are empty; Jepsen can't check this either
      */
     static void findLostWrites(Observations observations, FoundErrors errors) {
+        // A log whose messages were never polled may show a mistake, so a log without messages must not hide it.
+        observations.polled().stream()
+                .filter(log ->
+                        hasAcknowledgedSend(log) && log.messages().stream().noneMatch(Message::wasPolled))
+                .findFirst()
+                .ifPresent(log -> {
+                    throw new IllegalStateException(whyEmptyPollsCannotBeJudged(log));
+                });
         observations.polled().forEach(log -> findLostWrites(log, errors));
+    }
+
+    private static boolean hasAcknowledgedSend(Log log) {
+        return log.messages().stream().anyMatch(Message::wasSent);
+    }
+
+    private static String whyEmptyPollsCannotBeJudged(Log log) {
+        if (hasAcknowledgedSend(log)) {
+            return "all polls of key " + log.key + " are empty: begin with the offset that was requested,"
+                    + " and leave keys without messages out of the reply";
+        }
+        return "no send to key " + log.key + " succeeded, so its polls are rightly empty, but Maelstrom's checker"
+                + " cannot handle a key that is always empty. This is a limit of that checker, and Maelstrom says"
+                + " unknown too. To avoid it, leave keys without messages out of the reply";
     }
 
     private static void findLostWrites(Log log, FoundErrors errors) {
@@ -121,9 +143,7 @@ final class MessageErrors {
                 .max()
                 .orElse(Message.NOWHERE);
         if (bound == Message.NOWHERE) {
-            throw new IllegalStateException(
-                    "all polls of key " + log.key + " are empty: begin with the offset that was requested,"
-                            + " and leave keys without messages out of the reply");
+            throw new IllegalStateException(whyEmptyPollsCannotBeJudged(log));
         }
         Map<Integer, List<Message>> byLastPosition = byLastPosition(log);
         List<Message> atBound = byLastPosition.getOrDefault(bound, List.of());

@@ -40,6 +40,14 @@ public record Warning(Kind kind, String node, Sentences advice) {
         BUSY_MACHINE,
         /** A node needed more CPU time than a wall clock would have given it. */
         NODE_CPU,
+        /** The start of a node needed more CPU time than the limit for {@code init}. */
+        SLOW_START,
+        /** A node answered a request of a client twice. */
+        SECOND_REPLY,
+        /** A node kept repeating a request that was refused each time. */
+        ENDLESS_RETRY,
+        /** A requested fault met nothing. */
+        UNTESTED_FAULT,
         /** Responses arrived after their clients had timed out. */
         LATE_RESPONSES,
         /** The test left pairs of requests to the tests of other seeds. */

@@ -415,7 +415,13 @@ class KafkaCheckerTest {
 
     @Test
     void aLogThatOnlyEverCameEmptyCannotBeJudged() {
-        assertThrows(IllegalStateException.class, () -> check("0 poll a"));
+        String ofUnusedLog = assertThrows(IllegalStateException.class, () -> check("0 poll a"))
+                .toString();
+        String ofBoth = assertThrows(IllegalStateException.class, () -> check("0 poll a\n0 send b1@0\n0 poll b"))
+                .toString();
+
+        assertTrue(ofUnusedLog.contains("This is a limit of that checker"), ofUnusedLog);
+        assertTrue(ofBoth.contains("all polls of key b are empty"), ofBoth);
     }
 
     @Test

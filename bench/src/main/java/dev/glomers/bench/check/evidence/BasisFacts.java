@@ -76,7 +76,9 @@ public record BasisFacts(History history, TestedFaults tested, int nodes) {
         SortedMap<String, FaultCount> counts = new TreeMap<>();
         for (FaultEffect effect : tested.effects().all()) {
             Fault fault = Fault.named(effect.fault());
-            long times = tested.count(fault, nodes == 0 ? Integer.MAX_VALUE : nodes);
+            long times = tested.isOnlyNoted(fault)
+                    ? effect.times()
+                    : tested.count(fault, nodes == 0 ? Integer.MAX_VALUE : nodes);
             // The rules of a scenario hit messages without the nemesis.
             if (times > 0 || effect.times() == 0) {
                 String label = (fault.has(FaultTrait.PARTITIONS) ? Fault.PARTITION : fault).label();

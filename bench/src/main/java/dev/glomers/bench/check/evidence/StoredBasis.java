@@ -127,7 +127,10 @@ public final class StoredBasis {
                 : FaultTraffic.UNKNOWN;
         return history.map(ops -> {
             FaultEffects effects = new FaultEffects(new Scene("", "", nodes, clients, Fault.kinds(), ops), traffic);
-            return new BasisFacts(ops, new TestedFaults(effects).withoutIdleKills(clients), nodes.size()).basis(checks);
+            // Maelstrom never searches for races, and its store does not show whether a node had threads.
+            return new BasisFacts(ops, new TestedFaults(effects).withoutIdleKills(clients), nodes.size())
+                    .basis(checks)
+                    .withPreemptions(0);
         });
     }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *     them earlier
  * @param unsuccessfulRequests the requests that clients sent, but that never succeeded
  * @param finalReads the operations that are marked {@code :final?}
- * @param preemptions how often a thread was preempted; null unless a node had several threads in virtual time
+ * @param preemptions how often a thread was preempted; null if no node can have had several threads
  */
 public record VerdictBasis(
         int nodes,

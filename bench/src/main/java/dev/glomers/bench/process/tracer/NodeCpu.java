@@ -1,5 +1,8 @@
 package dev.glomers.bench.process.tracer;
 
+import dev.glomers.bench.sim.Seconds;
+import dev.glomers.checkers.text.Sentences;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -22,6 +25,16 @@ public final class NodeCpu {
     /** The CPU time that one node took in its busiest second, after its start. */
     public double busiestSecond() {
         return busiestNanos / 1e9;
+    }
+
+    /** What is wrong with a node whose start needed more CPU time than it has for {@code init}, without a subject. */
+    public static Sentences slowStart(Duration cpuTime, Duration limit) {
+        return Sentences.withHint(
+                "needed " + Seconds.shown(cpuTime.toNanos())
+                        + " of CPU time to start, but init must be answered within "
+                        + Seconds.shown(limit.toNanos())
+                        + ". Computing takes no virtual time, but on the real clock, the test is likely to crash",
+                "compile the node before the test, and answer init before any long computation");
     }
 
     /** A warning if this was more than one CPU can give, see {@link #busiestSecond}. */

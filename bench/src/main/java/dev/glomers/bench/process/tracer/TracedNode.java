@@ -578,6 +578,11 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
     }
 
     @Override
+    public Optional<Duration> cpuTimeAbove(Duration limit) {
+        return tracer.cpuTimeOfNodeAbove(limit);
+    }
+
+    @Override
     public boolean mayWriteFiles() {
         return events.writesFiles();
     }

@@ -3,8 +3,10 @@ package dev.glomers.bench.process.tracer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.glomers.bench.process.LineSplitter;
+import dev.glomers.bench.process.SearchBudget;
 import dev.glomers.bench.process.TestThreads;
 import dev.glomers.bench.process.inspection.StoppedProcess;
+import dev.glomers.bench.process.os.ProcessCpu;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.process.os.Uninterrupted;
 import java.io.IOException;
@@ -15,12 +17,15 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A running tracer and the pipes to it. The owner must kill it when the node's life ends. */
 final class TracerProcess {
     private final Process process;
+    private final Supplier<Duration> age = SearchBudget.stopwatch();
     private final OutputStream commands;
     private final LineSplitter events;
 
@@ -70,6 +75,18 @@ final class TracerProcess {
         return Stream.concat(Stream.of(process.toHandle()), process.descendants())
                 .flatMap(each -> each.info().totalCpuDuration().stream())
                 .reduce(Duration.ZERO, Duration::plus);
+    }
+
+    /** Leaves out the tracer itself, and includes the processes that have ended, such as a compiler. */
+    Optional<Duration> cpuTimeOfNodeAbove(Duration limit) {
+        // One thread runs at a time, so a younger node saves the costly search of all processes.
+        if (age.get().compareTo(limit) <= 0) {
+            return Optional.empty();
+        }
+        return process.children()
+                .map(ProcessCpu::ofTree)
+                .reduce(Duration::plus)
+                .filter(time -> time.compareTo(limit) > 0);
     }
 
     /** Asks for the node's CPU time, and discards all events before the response. Returns null if there is none. */

@@ -25,9 +25,9 @@ record ValidTest(TestPlan plan, TestResult result, Preemptions preemptions) {
                         plan.tested(result.faultEffects()),
                         plan.nodes().size())
                 .basis(checks);
-        return preemptions.hasThreads()
-                ? basis.withPreemptions(preemptions.held().size())
-                : basis;
+        // Only the tracer sees whether a process has threads.
+        boolean mayHaveThreads = preemptions.hasThreads() || plan.hasProcesses() && plan.clock() == TestPlan.Clock.REAL;
+        return mayHaveThreads ? basis.withPreemptions(preemptions.held().size()) : basis;
     }
 
     private List<CheckScope> scopes() {

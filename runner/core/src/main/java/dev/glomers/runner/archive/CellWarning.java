@@ -2,6 +2,7 @@ package dev.glomers.runner.archive;
 
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.EnumSet;
 import java.util.List;
 
 /** Something to know about a cell besides its verdict. Programs decide by its kind, and people read its text. */
@@ -14,8 +15,19 @@ public record CellWarning(Kind kind, @JsonValue String text) {
         WEAK_WORKLOAD,
         NONDETERMINISM,
         UNFINISHED_SEARCH,
+        UNTESTED_FAULT,
+        BUSY_NODE,
+        SLOW_START,
+        SECOND_REPLY,
+        ENDLESS_RETRY,
+        STRICTER,
         @JsonEnumDefaultValue
         OTHER;
+
+        /** Whether the plain Maelstrom on the real clock may come to another result for a test with this warning. */
+        public boolean mayDifferOnMaelstrom() {
+            return EnumSet.range(BUSY_NODE, STRICTER).contains(this);
+        }
 
         /** Finds the kind of a warning of an earlier version, which stored only texts. */
         static Kind ofEarlier(String text) {

@@ -3,16 +3,19 @@ package dev.glomers.runner.engine;
 import dev.glomers.bench.input.PlanFlags;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.plan.Launch;
+import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.program.DirectoryShell;
+import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.bench.process.program.NodeVariables;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Turns a plan into the arguments of {@code maelstrom test}, which knows a node only as one executable. */
-final class MaelstromCommand {
+public final class MaelstromCommand {
     /** Finds a program in the PATH, which Maelstrom does not. */
     private static final Path ENV = Path.of("/usr/bin/env");
 
@@ -34,6 +37,25 @@ final class MaelstromCommand {
                     node.arguments().stream().map(NodeVariables::unescaped).toList());
         }
         return PlanFlags.forHarness(test, node, seed);
+    }
+
+    /** The arguments for Maelstrom as it was released. Empty if it cannot run the test, or if the node is no process. */
+    public static Optional<List<String>> forRelease(PreparedTest test) {
+        TestPlan plan = test.plan();
+        boolean isForMaelstrom = plan.workload().isOfMaelstrom()
+                && plan.hasProcesses()
+                && !plan.hasServers()
+                && PlanFlags.canExpress(plan)
+                && test.scenario().isEmpty();
+        if (!isForMaelstrom) {
+            return Optional.empty();
+        }
+        List<String> argv = argv(test, Path.of(Launchers.NODE), false, false);
+        List<String> flags = argv.stream().takeWhile(word -> !word.equals("--")).toList();
+        boolean hasAllOptions = Stream.of(TestOption.values())
+                .filter(option -> flags.contains("--" + option.label()))
+                .allMatch(option -> option.isInMaelstrom(plan.value(option), List::of));
+        return hasAllOptions ? Optional.of(argv) : Optional.empty();
     }
 
     private static PlanFlags.Node node(TestPlan plan, Path launcher, boolean isMounted) {

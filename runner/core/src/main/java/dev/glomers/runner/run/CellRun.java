@@ -31,7 +31,7 @@ import java.util.Optional;
  * cell has its files in {@code .work}. A cell that is interrupted before its verdict leaves nothing.
  */
 record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
-    /** A cell whose own test has passed, and whose search for races is still to come. */
+    /** A cell whose own test is valid, and whose search for races is still to come. */
     record Postponed(Cell cell, CellTries tries) {}
 
     /**
@@ -153,6 +153,9 @@ record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
         GradedTest test = searched.test();
         List<CellWarning> remarks = new ArrayList<>();
         searched.warning().ifPresent(remarks::add);
+        Strictness.of(tries.best().test().grading())
+                .flatMap(reason -> reason.warningFor(tries.best().test().task()))
+                .ifPresent(remarks::add);
         tries.remark().map(CellWarning::other).ifPresent(remarks::add);
         context.identities().write(test.cell()).ifPresent(remarks::add);
         CellRecord result = test.withGrading(replay.addTo(test.grading()))

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The dense test with preemptions that follows a challenge whose node is a user's program, where races are the most common
@@ -119,9 +120,13 @@ public final class ChallengeRaces {
                 failed.test(), failed.harnessFailure(), failed.logs(), own::metrics, failed.added(), failed.stated());
         Grading grading = Grading.of(cell, both, Optional.empty());
         String remark =
-                "The challenge's own test passed, and the metrics are from it. This is a further test for races, with "
+                "The challenge's own test was valid, and the metrics are from it. This is a further test for races, with "
                         + load(cell) + ".";
-        return new Grading(both, grading.results(), grading.grade(), List.of(remark));
+        return new Grading(
+                both,
+                grading.results(),
+                grading.grade(),
+                Stream.concat(Stream.of(remark), grading.misses().stream()).toList());
     }
 
     /** Grades a cell whose search has reached the timeout. A faster machine might have found a race, so it has not passed. */
@@ -131,7 +136,7 @@ public final class ChallengeRaces {
     }
 
     static String unfinished(CellResult last) {
-        return "The challenge's own test passed, but a further test for races did not end. " + last.explanation();
+        return "The challenge's own test was valid, but a further test for races did not end. " + last.explanation();
     }
 
     /**
@@ -147,7 +152,7 @@ public final class ChallengeRaces {
                 : " With preemptions of threads, its failure was " + withPreemptions + ".";
         List<String> replay =
                 List.of("glomers", "replay", Launchers.argument(Path.of("").toAbsolutePath(), kept));
-        return "The challenge passed, but a further test with " + load(cell) + " failed: "
+        return "The challenge's own test was valid, but a further test with " + load(cell) + " failed: "
                 + shown.failure().signature() + "." + other
                 + " The experiment does not ask for this load, but the failure may be a bug of the node. To see it, run:\n"
                 + Launchers.shell(replay);
@@ -158,11 +163,12 @@ public final class ChallengeRaces {
         String found = failed.map(test -> " A test of that search had failed, perhaps because of a race: "
                         + test.failure().signature() + ".")
                 .orElse("");
-        return "The challenge passed, but the run was stopped before its search for races had ended." + found;
+        return "The challenge's own test was valid, but the run was stopped before its search for races had ended."
+                + found;
     }
 
     static String notReproduced(Grading failed) {
-        return "The challenge passed, but a further test for races failed: "
+        return "The challenge's own test was valid, but a further test for races failed: "
                 + failed.failure().signature() + ". That failure did not happen again with the same seed.";
     }
 

@@ -143,6 +143,11 @@ public record Grading(CellResult result, List<ExpectationResult> results, Grade 
         return isExcused && (!hasWrongStatus(results) || result.isLateStart()) ? Grade.DISTURBED : Grade.MISSED;
     }
 
+    /** Whether the test has another status than an expectation asks for. */
+    boolean hasWrongStatus() {
+        return hasWrongStatus(results);
+    }
+
     private static boolean hasWrongStatus(List<ExpectationResult> results) {
         return results.stream().anyMatch(each -> !each.met() && each.metric().equals(Expectation.Verdict.KEY));
     }

@@ -25,7 +25,7 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
- * Runs the tests of {@link ChallengeRaces} for a cell that has passed. Such a test fails the cell only if it passes without
+ * Runs the tests of {@link ChallengeRaces} for a cell that is valid, even if it has missed a limit. Such a test fails the cell only if it passes without
  * preemptions, since no challenge asks for its rate. Its files then replace the cell's. Any other failure is a warning.
  * The search ends with its {@link RaceBudget}, but a failure that it has found is always followed up. If one of its
  * tests reaches the timeout, the cell has timed out.
@@ -45,7 +45,7 @@ final class RaceSearch {
     /**
      * @param test the cell's own test, unless the search has found a race. Its duration includes the search
      * @param basis that of the cell's own test, with the preemptions of the search
-     * @param warning about a failure that is no race, or about a search that did not end
+     * @param warning about a failure that is no race, about a search that did not end, or that Maelstrom has no such search
      */
     record Result(GradedTest test, Optional<VerdictBasis> basis, Optional<CellWarning> warning) {}
 
@@ -70,12 +70,12 @@ final class RaceSearch {
     boolean isWanted() {
         boolean hasThreads = own.basis().map(VerdictBasis::preemptions).isPresent();
         return context.options().raceTested().contains(cell.id())
-                && own.grading().hasPassed()
+                && !own.grading().hasWrongStatus()
                 && own.result().status() == CellStatus.VALID
                 && hasThreads;
     }
 
-    /** Reports that the cell's own test has passed, and that a search will follow. */
+    /** Reports that the cell's own test is valid, and that a search will follow. */
     void announce() {
         context.events()
                 .accept(new RunEvent.RaceSearchBegan(cell.planned().readableId(), cell.id(), seconds(own.duration())));
@@ -102,7 +102,9 @@ final class RaceSearch {
         } catch (Unfinished e) {
             CellResult last = e.test.result();
             return last.status() == CellStatus.TIMED_OUT
-                    ? result(own.withGrading(ChallengeRaces.gradeTimedOut(cell, own.result(), last)), Optional.empty())
+                    ? withWarning(
+                            own.withGrading(ChallengeRaces.gradeTimedOut(cell, own.result(), last)),
+                            Strictness.RACE.warningFor(own.task()))
                     : unfinished(ChallengeRaces.unfinished(last));
         } catch (InterruptedException e) {
             // The stop switch remembers that the run has to end.
@@ -197,7 +199,7 @@ final class RaceSearch {
             return result(own, Optional.of(ChallengeRaces.notReproduced(failed.grading())));
         }
         return control.grading().hasPassed()
-                ? result(keepRace(stored), Optional.empty())
+                ? withWarning(keepRace(stored), Strictness.RACE.warningFor(own.task()))
                 : result(own, Optional.of(keepOtherFailure(stored, stored)));
     }
 

@@ -165,7 +165,7 @@ public record WatchedTest(HarnessOutcome outcome, Optional<MachineLoad> conditio
             measurements.put(Metric.CPU_PER_OP, test.nodeSeconds() * 1000 / ops);
         }
         List<CellWarning> warnings = test.warnings(cell.number(TestOption.TIME_LIMIT)).stream()
-                .map(CellWarning::other)
+                .map(warning -> new CellWarning(CellResult.kind(warning), warning.text()))
                 .toList();
         return result.with(measurements, warnings);
     }

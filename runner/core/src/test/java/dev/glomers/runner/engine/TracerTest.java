@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import dev.glomers.bench.jepsen.TracerReport;
+import dev.glomers.checkers.text.Warning;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,7 +55,8 @@ final class TracerTest {
         String programs = """
             , "programs": [
               {"command": "git rev-parse HEAD", "processes": 1, "cpuSeconds": 9, "busiestSecond": 9},
-              {"command": "python3 /node/echo -v", "processes": 5, "cpuSeconds": 2.5, "busiestSecond": 0.25}]}\
+              {"command": "python3 /node/echo -v", "processes": 5, "cpuSeconds": 2.5, "busiestSecond": 0.25,
+               "startSeconds": 13}]}\
             """;
 
         String cause = """
@@ -71,9 +73,13 @@ final class TracerTest {
                         5,
                         2.5,
                         0.25,
+                        13,
                         "It first happened at 1.5 s, in thread 7 of cat, in the system call openat."),
                 test);
         assertEquals(3, test.guesses(10));
+        assertEquals(
+                List.of(Warning.Kind.REMARK, Warning.Kind.SLOW_START),
+                test.warnings(10).stream().map(Warning::kind).toList());
         assertEquals(1, test.guesses(4), "the analysis does not count");
         assertEquals(Optional.empty(), TracerReport.lastSeen(folder));
     }

@@ -1,6 +1,7 @@
 package dev.glomers.runner.cli.single;
 
 import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.SearchBudget;
 import dev.glomers.bench.process.program.Launchers;
@@ -21,8 +22,11 @@ import dev.glomers.runner.cli.common.BarLine;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;
+import dev.glomers.runner.engine.MaelstromCommand;
 import dev.glomers.runner.report.command.NextStep;
+import dev.glomers.runner.report.command.TestHints;
 import dev.glomers.runner.run.Grading;
+import dev.glomers.runner.run.Strictness;
 import dev.glomers.runner.run.Timing;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -156,10 +160,25 @@ record SingleRun(
                 .filter(Files::exists)
                 .ifPresent(file -> terminal.text(
                         "Scenario: " + Launchers.argument(Path.of("").toAbsolutePath(), file)));
+        printPlainMaelstrom(run);
         if (!run.grading().hasPassed()) {
             // A store has no expectations, so a missed limit is no failure for the commands that take it.
             boolean hasFailure = mayReproduce && FailureKind.of(test.result()).isFailure();
             screen.next(nextStep(run.store(), test, hasFailure));
+        }
+    }
+
+    /** Prints nothing for a node with variables of its own, because the command would show their values. */
+    private void printPlainMaelstrom(FirstRun run) {
+        boolean mayDiffer = Strictness.of(run.grading()).isPresent()
+                || run.grading().result().warnings().stream()
+                        .anyMatch(warning -> warning.kind().mayDifferOnMaelstrom());
+        boolean hasVariables = run.test().plan().nodeRoles().stream()
+                .anyMatch(role -> role.launch() instanceof Launch.AsProcess process
+                        && !process.environment().isEmpty());
+        if (mayDiffer && !hasVariables) {
+            MaelstromCommand.forRelease(run.test().request())
+                    .ifPresent(argv -> terminal.pasteable(TestHints.ON_PLAIN_MAELSTROM, TestHints.maelstrom(argv)));
         }
     }
 

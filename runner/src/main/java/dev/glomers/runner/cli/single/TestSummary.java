@@ -17,6 +17,7 @@ import dev.glomers.checkers.text.Warning;
 import dev.glomers.runner.cli.common.BarLine;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.run.Grading;
+import dev.glomers.runner.run.Strictness;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -103,6 +104,9 @@ final class TestSummary implements TestProgress {
             printVerdict(grading, store, shown);
             printRemarks(warnings, result, shown);
         }
+        Strictness.of(grading)
+                .flatMap(reason -> reason.warningFor(test.request()))
+                .ifPresent(warning -> screen.paragraph(warning.text()));
         terminal.println();
     }
 

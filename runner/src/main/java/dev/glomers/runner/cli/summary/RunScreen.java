@@ -34,6 +34,7 @@ import dev.glomers.runner.report.answer.CaseAnswer;
 import dev.glomers.runner.report.answer.Overview;
 import dev.glomers.runner.report.command.MoreRepeats;
 import dev.glomers.runner.report.command.NextStep;
+import dev.glomers.runner.report.command.RerunCommands;
 import dev.glomers.runner.report.command.TestHints;
 import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.report.format.StatusMark;
@@ -110,6 +111,7 @@ public record RunScreen(Terminal terminal, Run run) {
         FailedTests.of(run.cells()).stream()
                 .filter(FailedTests::isExpected)
                 .forEach(failed -> terminal.text(failed.label() + ": " + failed.words(), Style.DOUBTFUL));
+        printStrictness();
         printLoad();
         FateLines.print(terminal, run);
         basis(run).ifPresent(terminal::text);
@@ -310,6 +312,7 @@ public record RunScreen(Terminal terminal, Run run) {
                             Archive.cellFolder(run.directory(), cell.id()),
                             alike.get(0).getValue()));
         }
+        printStrictness();
         printLoad();
         if (run.manifest().argv().stream().anyMatch(word -> word.startsWith("--revision"))) {
             terminal.pasteable(
@@ -384,13 +387,27 @@ public record RunScreen(Terminal terminal, Run run) {
         }
     }
 
-    /** Without those about the machine and the workload, which are printed once for all cells. */
+    /** Without those about the machine, the workload and Maelstrom, which are printed once for all cells. */
     public static List<String> ownWarnings(CellRecord cell) {
         return cell.otherWarnings().stream()
                 .filter(warning -> warning.kind() != CellWarning.Kind.BUSY_MACHINE)
                 .filter(warning -> warning.kind() != CellWarning.Kind.WEAK_WORKLOAD)
+                .filter(warning -> warning.kind() != CellWarning.Kind.STRICTER)
                 .map(CellWarning::text)
                 .toList();
+    }
+
+    /** Each reason appears once, with the tests to which it applies. */
+    private void printStrictness() {
+        List<Map.Entry<String, CellRecord>> reasons = run.cells().stream()
+                .flatMap(cell ->
+                        cell.warnings(CellWarning.Kind.STRICTER).stream().map(text -> Map.entry(text, cell)))
+                .toList();
+        CellGroup.by(reasons, Map.Entry::getKey).forEach((text, alike) -> {
+            List<String> tests =
+                    alike.stream().map(each -> shown(each.getValue())).toList();
+            terminal.remark(Enumeration.some(tests, MAX_EXPLAINED), Style.DOUBTFUL, text);
+        });
     }
 
     private void printLoad() {
@@ -446,14 +463,30 @@ public record RunScreen(Terminal terminal, Run run) {
         return run.cells().stream().filter(which).count();
     }
 
-    /** Prints the commands that complete the run and that look into a failed cell, if it needs them. */
+    /** Prints the commands that complete the run, that try it on the plain Maelstrom, and that look into a failed cell, if it needs them. */
     public void printNextStep() {
         if (run.count(Outcome.UNFINISHED) > 0 && !PackedCells.areIn(run.directory())) {
             terminal.pasteable(
                     "To finish the run: ",
                     TestHints.forThisShell("glomers run --resume " + ShellWords.quoted(run.directory())));
         }
+        printPlainMaelstrom();
         NextStep.afterRun(run).ifPresent(step -> terminal.pasteable("Next: ", TestHints.forThisShell(step.command())));
+    }
+
+    /** One command is enough, for the first test whose result may be another one there. */
+    private void printPlainMaelstrom() {
+        boolean hasLocalMaelstrom =
+                !System.getenv().getOrDefault("MAELSTROM_HOME", "").isEmpty();
+        run.cells().stream()
+                .filter(cell -> cell.warnings().stream()
+                        .anyMatch(warning -> warning.kind().mayDifferOnMaelstrom()))
+                .flatMap(cell ->
+                        RerunCommands.onPlainMaelstrom(cell, run.manifest(), run.directory(), hasLocalMaelstrom)
+                                .stream())
+                .findFirst()
+                .ifPresent(
+                        command -> terminal.pasteable(TestHints.ON_PLAIN_MAELSTROM, TestHints.forThisShell(command)));
     }
 
     /** Says how many cells had the same history in both of their runs. */

@@ -84,10 +84,15 @@ public record CellResult(
         return Stream.concat(ofTest, added.stream()).distinct().toList();
     }
 
-    private static CellWarning.Kind kind(Warning warning) {
+    public static CellWarning.Kind kind(Warning warning) {
         return switch (warning.kind()) {
             case BUSY_MACHINE -> CellWarning.Kind.BUSY_MACHINE;
             case WEAK_WORKLOAD -> CellWarning.Kind.WEAK_WORKLOAD;
+            case NODE_CPU -> CellWarning.Kind.BUSY_NODE;
+            case SLOW_START -> CellWarning.Kind.SLOW_START;
+            case SECOND_REPLY -> CellWarning.Kind.SECOND_REPLY;
+            case ENDLESS_RETRY -> CellWarning.Kind.ENDLESS_RETRY;
+            case UNTESTED_FAULT -> CellWarning.Kind.UNTESTED_FAULT;
             default -> CellWarning.Kind.OTHER;
         };
     }

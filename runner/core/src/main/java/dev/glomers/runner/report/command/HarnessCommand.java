@@ -90,7 +90,7 @@ record HarnessCommand(
         RecordedArguments command =
                 start.relative(command(path.map(it -> List.of("--bin", it)).orElse(List.of()), program));
         return isExecutableHere() && !flags.contains("--cwd") && !command.hasHiddenValues()
-                ? start.enter() + "\"$MAELSTROM_HOME\"/maelstrom " + Launchers.shell(command.words())
+                ? start.enter() + TestHints.maelstrom(command.words())
                 : "";
     }
 

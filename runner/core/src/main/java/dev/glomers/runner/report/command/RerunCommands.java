@@ -51,8 +51,7 @@ public record RerunCommands(String engine, String note, String glomers, String h
      * so reproduces it. There are none for an imported cell, or one without arguments.
      */
     public static List<RerunCommands> of(CellRecord cell, RunManifest manifest, Path directory) {
-        boolean isImported = cell.engine().equals(RunManifest.IMPORTED);
-        if (isImported || cell.argv().size() < 3 || !cell.argv().get(0).equals("test")) {
+        if (!hasArguments(cell)) {
             return List.of();
         }
         RunInvocation start = new RunInvocation(manifest, directory);
@@ -85,6 +84,31 @@ public record RerunCommands(String engine, String note, String glomers, String h
         String original = originalWay(manifest);
         ways.sort(Comparator.comparing(way -> !way.engine.equals(original)));
         return ways;
+    }
+
+    /**
+     * The command that runs a cell on Maelstrom as it was released, on the real clock. Empty if the cell has run there, or
+     * cannot.
+     *
+     * @param hasLocalMaelstrom whether {@code --engine local} finds a Maelstrom, so that the command needs no Docker
+     */
+    public static Optional<String> onPlainMaelstrom(
+            CellRecord cell, RunManifest manifest, Path directory, boolean hasLocalMaelstrom) {
+        RunInvocation start = new RunInvocation(manifest, directory);
+        if (!hasArguments(cell)
+                || start.wasOnPlainMaelstrom()
+                || !HarnessCommand.of(cell, start).isForMaelstrom(List::of)) {
+            return Optional.empty();
+        }
+        String engine =
+                manifest.engine().equals("embedded") ? (hasLocalMaelstrom ? "local" : "docker") : manifest.engine();
+        return Optional.of(start.onPlainMaelstrom(engine, cell.id()));
+    }
+
+    private static boolean hasArguments(CellRecord cell) {
+        return !cell.engine().equals(RunManifest.IMPORTED)
+                && cell.argv().size() >= 3
+                && cell.argv().get(0).equals("test");
     }
 
     /** The flags for the run's seed, and those that give the cell the seed and the faults that it had in that run. */

@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 
 /** How a run was started, and its directory in the archive. */
 record RunInvocation(RunManifest manifest, Path directory) {
+    private static final String NO_PATCH = "--no-maelstrom-patch";
+
     /** Where the paths of the command line lead to the same files. Empty if this is unknown, or on another machine. */
     Optional<Path> folder() {
         return recordedFolder().filter(Files::isDirectory);
@@ -56,11 +58,38 @@ record RunInvocation(RunManifest manifest, Path directory) {
 
     /** With the same experiment, image, clock, nodes and archive. */
     String glomers(String what, String engine, String cell, List<String> seed) {
+        return glomers(what, engine, options(engine, cell, seed));
+    }
+
+    /** Runs a cell on Maelstrom as it was released, on the real clock, where no seed applies. */
+    String onPlainMaelstrom(String engine, String cell) {
+        List<String> options = new ArrayList<>(List.of("--clock", "real", NO_PATCH, "--cell", cell));
+        RerunCommands.OF_NODE.forEach(option -> options.addAll(repeated(option)));
+        RerunCommands.OF_MEMORY.forEach(option -> options.addAll(repeated(option)));
+        manifest.argv().stream().filter("--quick"::equals).forEach(options::add);
+        options.addAll(testOptions());
+        return glomers("run", engine, options);
+    }
+
+    /** Whether the run itself was on Maelstrom without our patch and on the real clock. */
+    boolean wasOnPlainMaelstrom() {
+        return isPatchOff() && !isVirtual();
+    }
+
+    private boolean isPatchOff() {
+        return "off".equals(manifest.provenance().get("maelstrom-patch"));
+    }
+
+    private boolean isVirtual() {
+        return "virtual".equals(manifest.provenance().get("clock"));
+    }
+
+    private String glomers(String what, String engine, List<String> options) {
         List<String> command = new ArrayList<>(List.of(what, experiment(), "--engine", typed(engine)));
         if (engine.equals("docker") && !image().equals(RerunCommands.IMAGE)) {
             command.addAll(List.of("--image", image()));
         }
-        command.addAll(options(engine, cell, seed));
+        command.addAll(options);
         if (engine.equals("local") && engine.equals(manifest.engine())) {
             command.addAll(repeated("--maelstrom"));
         }
@@ -85,7 +114,7 @@ record RunInvocation(RunManifest manifest, Path directory) {
         List<String> argv = manifest.argv();
         boolean isMaelstrom = !engine.equals("embedded");
         List<String> options = new ArrayList<>(List.of("--cell", cell));
-        if (isMaelstrom && "virtual".equals(manifest.provenance().get("clock"))) {
+        if (isMaelstrom && isVirtual()) {
             options.addAll(List.of("--clock", "virtual"));
         } else if (String.join(" ", argv).matches(".* --clock[ =]real( .*)?")) {
             options.addAll(List.of("--clock", "real"));
@@ -95,8 +124,8 @@ record RunInvocation(RunManifest manifest, Path directory) {
         if (isMaelstrom) {
             RerunCommands.OF_MEMORY.forEach(option -> options.addAll(repeated(option)));
         }
-        if (isMaelstrom && "off".equals(manifest.provenance().get("maelstrom-patch"))) {
-            options.add("--no-maelstrom-patch");
+        if (isMaelstrom && isPatchOff()) {
+            options.add(NO_PATCH);
         }
         Stream.of("--fail-disturbed", "--quick").filter(argv::contains).forEach(options::add);
         options.addAll(repeated("--race-budget"));

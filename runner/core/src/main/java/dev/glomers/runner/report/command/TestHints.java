@@ -13,6 +13,9 @@ import java.util.regex.Matcher;
  * directory, so that they also work in a copy of the project.
  */
 public final class TestHints {
+    /** Introduces the command for a test whose result may be another one there. */
+    public static final String ON_PLAIN_MAELSTROM = "On the plain Maelstrom, on the real clock: ";
+
     private static final String NAME = "glomers";
     private static final Path HERE = Path.of("").toAbsolutePath();
 
@@ -21,6 +24,11 @@ public final class TestHints {
     /** The shell command that replays a scenario or a stored test. */
     public static String replay(Path path) {
         return command("replay", path, List.of());
+    }
+
+    /** The shell command that gives these arguments to the user's own Maelstrom. */
+    public static String maelstrom(List<String> arguments) {
+        return "\"$MAELSTROM_HOME\"/maelstrom " + Launchers.shell(arguments);
     }
 
     /** Says where the commands of a page work. */

@@ -1,6 +1,5 @@
 package dev.glomers.runner.search.hunt;
 
-import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.hunt.AddedLatency;
 import dev.glomers.bench.hunt.Hunt;
 import dev.glomers.bench.hunt.Obligations;
@@ -278,15 +277,11 @@ public record HuntTest(
 
     /** The warnings that the hunt has not caused itself. It judges missed faults and untried pairs over all tests. */
     List<String> warningsOf(TestResult result) {
-        List<String> ofFaults = result.observed().stream()
-                .filter(each -> each.kind() == Explanation.Kind.MISSED_FAULT)
-                .map(Explanation::text)
-                .toList();
         return result.warnings().stream()
                 .filter(warning -> !isVaried() || !OF_CONDITIONS.contains(warning.kind()))
                 .filter(warning -> warning.kind() != Warning.Kind.DEFERRED_PAIRS)
+                .filter(warning -> warning.kind() != Warning.Kind.UNTESTED_FAULT)
                 .map(Warning::text)
-                .filter(text -> !ofFaults.contains(text))
                 .map(text -> "seed " + test.plan().seed() + ": " + text)
                 .toList();
     }
