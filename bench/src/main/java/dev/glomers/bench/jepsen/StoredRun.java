@@ -307,7 +307,16 @@ public final class StoredRun {
         return warnings;
     }
 
+    /** A journal that does not fit into memory must not cost the test its verdict. */
     private List<Warning> warningsAboutMessages(Scene known) {
+        try {
+            return MemoryErrors.orElse(() -> searchJournal(known), List.of());
+        } catch (IOException e) {
+            return List.of();
+        }
+    }
+
+    private List<Warning> searchJournal(Scene known) {
         MessageWarnings found = new MessageWarnings();
         for (NetJournal.Event event : NetJournal.events(store.orElseThrow())) {
             if (event.isSend()) {

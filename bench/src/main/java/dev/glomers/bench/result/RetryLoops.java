@@ -28,6 +28,9 @@ final class RetryLoops {
 
     private static final int MIN_REFUSALS = 50;
 
+    /** So many count in any time, since a fast loop soon fills the part of Maelstrom's journal that we read. */
+    private static final int MANY_REFUSALS = 20_000;
+
     /** A loop that was refused this shortly before the last message of the test has not ended. */
     private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -102,7 +105,7 @@ final class RetryLoops {
         List<NodeProblem> loops = new ArrayList<>();
         refused.forEach((request, refusals) -> {
             boolean isEndless = refusals.count >= MIN_REFUSALS
-                    && refusals.nanos() >= MIN_NANOS
+                    && (refusals.nanos() >= MIN_NANOS || refusals.count >= MANY_REFUSALS)
                     && endNanos - refusals.lastNanos <= MAX_PAUSE_NANOS
                     && !excused.contains(request.dest());
             if (isEndless && (refusals.hasNoPause() || clients.unansweredBy(request.src()) > 0)) {

@@ -115,8 +115,10 @@ final class Findings {
         return new NetworkLog() {
             @Override
             public void sent(Packet packet) {
+                // What a process prints is always parsed. A value from an auxiliary node can be too deep for our
+                // parser.
                 if (!packet.isSegment()) {
-                    messageWarnings.sent(packet.message(), loop.nowNanos());
+                    packet.parsedMessage().ifPresent(message -> messageWarnings.sent(message, loop.nowNanos()));
                 }
             }
         };

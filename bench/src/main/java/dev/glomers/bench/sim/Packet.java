@@ -172,6 +172,11 @@ public final class Packet {
         return message;
     }
 
+    /** The message, unless it would have to be parsed first. It must not be changed. */
+    public Optional<Message> parsedMessage() {
+        return Optional.ofNullable(message);
+    }
+
     /** Hands over the message, which the receiver may change. Null if there is only {@link #json}. */
     @Nullable
     Message give() {

@@ -70,6 +70,16 @@ class MessageWarningsTest {
     }
 
     @Test
+    void aVeryFastLoopNeedsNoFiveSeconds() {
+        for (int i = 0; i < 20_000; i++) {
+            nowMs = i / 10;
+            respond("lin-kv", "n0", Json.body("error").put("code", 22), request("n0", "lin-kv", "cas"));
+        }
+
+        assertEquals(List.of(Warning.Kind.ENDLESS_RETRY), kinds());
+    }
+
+    @Test
     void aLoopThatGivesUpHasEnded() {
         refuseForSixSeconds("cas", 22, 1);
         nowMs += 2000;

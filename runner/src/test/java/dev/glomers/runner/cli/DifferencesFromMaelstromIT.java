@@ -99,7 +99,7 @@ class DifferencesFromMaelstromIT {
     void aChallengePassesWithANoteIfItsPartitionDropsNothing() throws IOException {
         Printed printed = run("simulator", "correct", """
                 workload: unique-ids
-                options: {node-count: 3, time-limit: 6, rate: 20, nemesis: partition, nemesis-interval: 2}
+                options: {node-count: 3, time-limit: 6, rate: 20, nemesis: partition, nemesis-interval: 2, nemesis-warmup: 1}
                 """);
 
         assertEquals(ExitCode.MET.code(), printed.exitCode(), printed::toString);

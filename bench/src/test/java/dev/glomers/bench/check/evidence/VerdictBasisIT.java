@@ -122,7 +122,8 @@ final class VerdictBasisIT {
     void aStoreOfMaelstromHasABasisToo() {
         VerdictBasis basis = StoredBasis.read(Path.of("src/test/resources/stores/txn-rw-register"), Optional.empty())
                 .orElseThrow();
-        String rest = " operations, without faults. Not tested: partitions, crashes, message loss.";
+        String rest =
+                " operations, without faults. Not tested: partitions, crashes, message loss, races between threads.";
         assertEquals("Checked: read-committed transactions and 50 % availability on 41" + rest, BasisText.of(basis));
         assertEquals(
                 "Checked in 2 valid tests: read-committed transactions and 50 % availability on 82" + rest,
