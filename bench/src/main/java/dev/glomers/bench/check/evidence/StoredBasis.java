@@ -126,7 +126,8 @@ public final class StoredBasis {
                 ? FaultTraffic.in(read)
                 : FaultTraffic.UNKNOWN;
         return history.map(ops -> {
-            FaultEffects effects = new FaultEffects(new Scene("", "", nodes, clients, Fault.kinds(), ops), traffic);
+            FaultEffects effects =
+                    new FaultEffects(new Scene(scope.get().check(), "", nodes, clients, Fault.kinds(), ops), traffic);
             // Maelstrom never searches for races, and its store does not show whether a node had threads.
             return new BasisFacts(ops, new TestedFaults(effects).withoutIdleKills(clients), nodes.size())
                     .basis(checks)
