@@ -171,7 +171,7 @@ class DifferencesFromMaelstromIT {
     void aStartThatComputesForLongerThanInitMayTakeGetsAWarning() throws Exception {
         String script =
                 "import hashlib, time; t = time.process_time(); hashlib.pbkdf2_hmac('sha256', b'a', b'b', 200000);"
-                        + " print(int(1.6 * 200000 / (time.process_time() - t)))";
+                        + " print(int(2.5 * 200000 / (time.process_time() - t)))";
         Process python = new ProcessBuilder("/usr/bin/python3", "-c", script).start();
         String rounds = new String(python.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
 

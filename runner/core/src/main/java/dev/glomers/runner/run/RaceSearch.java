@@ -25,8 +25,9 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
- * Runs the tests of {@link ChallengeRaces} for a cell that is valid, even if it has missed a limit. Such a test fails the cell only if it passes without
- * preemptions, since no challenge asks for its rate. Its files then replace the cell's. Any other failure is a warning.
+ * Runs the tests of {@link ChallengeRaces} for a cell that is valid, even if it has missed a limit. Such a test fails the
+ * cell only if it passes without preemptions, since no challenge asks for its rate. Its files then replace the cell's. Any
+ * other failure is a warning.
  * The search ends with its {@link RaceBudget}, but a failure that it has found is always followed up. If one of its
  * tests reaches the timeout, the cell has timed out.
  */
