@@ -43,6 +43,8 @@ class Node:
     options: dict[str, int | str]
     is_correct: bool
     description: str
+    # What an engine must say if it passes the node in spite of its mistake: a kind of warning, or "races-not-tested".
+    named_by: str | None
 
     @property
     def set_name(self) -> str:
@@ -75,7 +77,7 @@ def read_corpus() -> list[Node]:
             comment = FIRST_COMMENT.match(source.read_text())
             if not comment:
                 raise CannotRun(f"The first comment of {source} must begin with 'Mistake: ' or 'Oddity: '.")
-            nodes.append(Node(source, entry["workload"], entry["options"], comment[1] == "Oddity", comment[2]))
+            nodes.append(Node(source, entry["workload"], entry["options"], comment[1] == "Oddity", comment[2], entry.get("named-by")))
     return nodes
 
 

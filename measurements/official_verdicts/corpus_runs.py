@@ -28,6 +28,9 @@ NODE_IS_BLAMED = re.compile(r"crashed with exit status|to respond to an init mes
 GLOMERS_PASSED, GLOMERS_FAILED = 0, (1, 4)
 FAILING_STATUSES = ("invalid", "unknown", "crashed", "hung")
 
+# A kind of warning, and our name for the gap in the screen's list "Not tested".
+STRICTER, RACES_NOT_TESTED = "stricter", "races-not-tested"
+
 
 @dataclass(frozen=True)
 class Outcome:
@@ -35,6 +38,8 @@ class Outcome:
 
     verdict: str
     reason: str = ""
+    # The kinds of an engine's warnings, and RACES_NOT_TESTED.
+    notices: tuple[str, ...] = ()
 
 
 class Runner:
@@ -80,9 +85,9 @@ class Runner:
         tables = directory.glob("results/corpus/[0-9]*/cells.csv")
         match [(row["status"], row["grade"]) for table in tables for row in csv.DictReader(table.read_text().splitlines(keepends=True))]:
             case [("valid", "met")] if code == GLOMERS_PASSED:
-                outcome = Outcome(VALID)
+                outcome = Outcome(VALID, notices=notices_in(directory))
             case [(status, "missed")] if status in FAILING_STATUSES and code in GLOMERS_FAILED:
-                outcome = Outcome(status)
+                outcome = Outcome(status, notices=notices_in(directory))
             case _:
                 outcome = self.error(directory, code)
         return recorded(node, directory, code, outcome)
@@ -119,6 +124,12 @@ class Runner:
             self.is_stopped = True
             for group in self.running:
                 signal_group(group, signal.SIGTERM)
+
+
+def notices_in(directory: Path) -> tuple[str, ...]:
+    cell = json.loads(next(directory.glob("results/corpus/[0-9]*/cells/*/cell.json")).read_text())
+    gaps = [RACES_NOT_TESTED] if cell.get("basis", {}).get("preemptions") == 0 else []
+    return (*cell.get("warningKinds", []), *gaps)
 
 
 def signal_group(group: int, number: signal.Signals) -> None:

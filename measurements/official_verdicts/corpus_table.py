@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 
 from corpus_nodes import Node
-from corpus_runs import ERROR, VALID, Outcome
+from corpus_runs import ERROR, STRICTER, VALID, Outcome
 
 ENGINE_TITLES = {"virtual": "Maelstrom in virtual time", "simulator": "simulator"}
 
@@ -37,6 +37,15 @@ class Row:
     def disagrees(self, engine: str) -> bool:
         return self.is_compared(engine) and (self.engines[engine].verdict == VALID) != (self.passes > 0)
 
+    def notice(self, engine: str) -> str | None:
+        """What the engine says about the node's mistake if it passes the node, or about Maelstrom if it does not."""
+        outcome = self.engines[engine]
+        expected = self.node.named_by if outcome.verdict == VALID else STRICTER
+        return expected if expected in outcome.notices else None
+
+    def disagrees_silently(self, engine: str) -> bool:
+        return self.disagrees(engine) and not self.notice(engine)
+
     def is_accused(self, engine: str) -> bool:
         return self.node.is_correct and self.engines[engine].verdict not in (VALID, ERROR)
 
@@ -49,6 +58,7 @@ def table(header: list[str], lines: Iterable[Iterable[object]]) -> str:
 def counts(rows: list[Row], engine: str) -> list[object]:
     compared = [row for row in rows if row.is_compared(engine)]
     return [f"{sum(not row.disagrees(engine) for row in compared)} of {len(compared)}",
+            sum(row.disagrees(engine) and not row.disagrees_silently(engine) for row in rows),
             sum(row.is_mixed and not row.has_error(engine) for row in rows),
             f"{sum(row.is_accused(engine) for row in rows)} of {sum(row.node.is_correct for row in rows)}",
             sum(row.has_error(engine) for row in rows)]
@@ -59,15 +69,21 @@ def headline(rows: list[Row], engines: list[str]) -> str:
     plain = table(["set", "nodes", "always fail on plain Maelstrom", "always pass", "mixed", "errors"], (
         [name, len(own), sum(row.passes == 0 and not row.has_plain_error for row in own), sum(row.passes == len(row.plain) for row in own),
          sum(row.is_mixed for row in own), sum(row.has_plain_error for row in own)] for name, own in sets.items()))
-    agreement = table(["engine", "set", "agree", "mixed", "correct nodes accused", "errors"],
+    agreement = table(["engine", "set", "agree", "differ, and say so", "mixed", "correct nodes accused", "errors"],
                       ([ENGINE_TITLES[engine], name, *counts(own, engine)] for engine in engines for name, own in sets.items()))
     return f"{agreement}\n\n{plain}" if engines else plain
 
 
+def verdict_cell(row: Row, engine: str) -> str:
+    verdict, notice = row.engines[engine].verdict, row.notice(engine)
+    if row.disagrees_silently(engine) or row.is_accused(engine):
+        return f"**{verdict}**"
+    return f"{verdict} (`{notice}`)" if notice else verdict
+
+
 def cells(row: Row) -> list[str]:
     node = row.node
-    verdicts = [f"**{outcome.verdict}**" if row.disagrees(engine) or row.is_accused(engine) else outcome.verdict
-                for engine, outcome in row.engines.items()]
+    verdicts = [verdict_cell(row, engine) for engine in row.engines]
     failures = ", ".join(sorted({outcome.verdict for outcome in row.plain} - {VALID}))
     plain = ERROR if row.has_plain_error else f"{row.passes} of {len(row.plain)}" + (f" ({failures})" if failures else "")
     return [f"`{node.name}`", node.language.name, node.workload, ("Correct. " if node.is_correct else "") + node.description, plain,
@@ -92,8 +108,10 @@ def page(rows: list[Row], engines: list[str], version: str, seed: int) -> str:
             {engine_method}"""),
         prose(f"""Plain Maelstrom is random, so its column counts the passes in {len(rows[0].plain)} tries. An engine agrees if it
             fails a node that always fails there, or passes one that always passes. Every verdict but `valid` is a failure. A node
-            with mixed results may do either, and is counted separately. So is an error, which is a test that could not take place.
-            A verdict in bold disagrees, or accuses a correct node."""),
+            with mixed results may do either, and is counted separately. So is an error, which is a test that could not take place."""),
+        prose("""An engine that differs says so if it passes the node with a warning that names its mistake, if it lists races between
+            threads as not tested and the mistake is one, or if it fails the node and says that it is stricter than Maelstrom.
+            The table has that after the verdict. A verdict in bold differs silently, or accuses a correct node."""),
         "## Nodes",
         table(["node", "language", "workload", "mistake or oddity", "passes on plain Maelstrom",
                *(ENGINE_TITLES[engine] for engine in engines)], map(cells, rows)),
