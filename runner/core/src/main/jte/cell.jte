@@ -3,6 +3,7 @@
 @import dev.glomers.checkers.drawing.Chart
 @import dev.glomers.runner.archive.HarnessKind
 @import dev.glomers.runner.report.CellPage
+@import dev.glomers.runner.report.ServiceTable
 @import dev.glomers.runner.report.chart.Figure
 @import dev.glomers.runner.report.format.CheckedExpectation
 @import dev.glomers.runner.report.format.SafeText
@@ -200,6 +201,20 @@ $unsafe{Chart.shapes()}
 <tbody>
 @for(CellDetail.Traffic it : page.detail().network())
 <tr><th scope="row">${it.among()}</th><td>${UnitFormat.count(it.sent())}</td><td>${UnitFormat.count(it.received())}</td><td>${UnitFormat.count(it.messages())}</td><td>${it.perOp() == null ? "–" : UnitFormat.threeDigits(it.perOp())}</td></tr>
+@endfor
+</tbody>
+</table>
+</div>
+@endif
+@if(!page.detail().services().isEmpty())
+!{ServiceTable services = new ServiceTable(page.detail().services());}
+<h3>Requests to services</h3>
+<div class="scroll" tabindex="0" role="region" aria-label="requests to services">
+<table class="plain figures">
+<thead><tr><th scope="col">request</th><th scope="col">answered</th>@for(String outcome : services.outcomes())<th scope="col">${outcome}</th>@endfor</tr></thead>
+<tbody>
+@for(ServiceTable.Row row : services.rows())
+<tr><th scope="row">${row.service()} ${row.type()}</th><td>${UnitFormat.count(services.total(row))}</td>@for(String outcome : services.outcomes())<td>${services.text(row, outcome)}</td>@endfor</tr>
 @endfor
 </tbody>
 </table>

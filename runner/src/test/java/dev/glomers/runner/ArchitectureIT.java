@@ -128,7 +128,7 @@ final class ArchitectureIT {
             // What a test has recorded.
             "nemesis.{FaultHits,NodeResults,avoid.Injection,coverage.PointLedger}",
             "nemesis.targeting.{FaultTarget,Grudge,Targets}",
-            "sim.{DiskEvent,FileCall,NetworkStats,NodeNames,PeerTraffic,QuotedOutput,Seconds}",
+            "sim.{DiskEvent,FileCall,NetworkStats,NodeNames,PeerTraffic,QuotedOutput,Seconds,ServiceCounts}",
             "nemesis.{FaultEffect,FaultEffects,FaultTraffic}",
             "picture.{Outage,SpacetimeScript}",
             "process.{LogTail,load.MachineLoad}",

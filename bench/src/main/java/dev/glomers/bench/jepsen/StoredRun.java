@@ -199,7 +199,7 @@ public final class StoredRun {
         boolean isValid = results.valid().orElse(false) && observed.isEmpty();
         return new TestResult(
                 scene,
-                Optional.of(StoredResults.verdict(checked, ops)),
+                Optional.of(StoredResults.verdict(ServiceRequests.addTo(checked, directory), ops)),
                 observed,
                 warnings,
                 evidence,

@@ -52,6 +52,9 @@ record ResultsMap(TestPlan plan, History history, TestMetrics metrics, List<Warn
         if (traffic.hasHits() || !history.nemesisOps().isEmpty()) {
             net.put(Keyword.of("faults"), traffic.toEdn());
         }
+        if (!stats.services().toEdn().isEmpty()) {
+            net.put(Keyword.of("services"), stats.services().toEdn());
+        }
         return net;
     }
 

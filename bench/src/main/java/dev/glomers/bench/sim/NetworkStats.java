@@ -7,6 +7,7 @@ import java.util.TreeMap;
 public final class NetworkStats {
     private Count clients = new Count(0, 0);
     private Count servers = new Count(0, 0);
+    private final ServiceCounts services = new ServiceCounts();
     private long betweenNodes;
     private final SortedMap<String, Long> blocked = new TreeMap<>();
     private long lost;
@@ -35,6 +36,7 @@ public final class NetworkStats {
         copy.servers = servers;
         copy.betweenNodes = betweenNodes;
         copy.blocked.putAll(blocked);
+        copy.services.addAll(services);
         copy.lost = lost;
         copy.duplicated = duplicated;
         copy.delayed = delayed;
@@ -93,5 +95,9 @@ public final class NetworkStats {
 
     public Count servers() {
         return servers;
+    }
+
+    public ServiceCounts services() {
+        return services;
     }
 }

@@ -70,6 +70,8 @@ public final class Services {
         Message request = packet.message();
         Optional<ObjectNode> response = service.answer(request.src(), request.body());
         if (response.isPresent()) {
+            JsonNode code = response.get().path("code");
+            network.stats().services().add(id, request.type(), code.isNumber() ? Long.valueOf(code.longValue()) : null);
             respond(id, request, response.get());
         } else {
             warnings.accept("The auxiliary node " + id + " does not answer an unknown request, " + request.body()

@@ -6,6 +6,7 @@ import dev.glomers.checkers.history.StoreFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NetJournal {
     private static final Pattern FILE = Pattern.compile(".*\\.fressian(" + Pattern.quote(StoreFile.PACKED) + ")?");
+
+    private static final int MAX_WHOLE_BYTES = 32 << 20;
 
     private NetJournal() {}
 
@@ -61,11 +64,8 @@ public final class NetJournal {
         }
         List<Event> events = new ArrayList<>();
         long end = Long.MAX_VALUE;
-        try (Stream<Path> files = Files.list(directory)) {
-            for (Path file : files.filter(each -> FILE.matcher(each.toString()).matches())
-                    .sorted()
-                    .limit(200)
-                    .toList()) {
+        try {
+            for (Path file : files(directory).stream().limit(200).toList()) {
                 try (InputStream in = StoreFile.open(file)) {
                     List<Event> ofFile = new ArrayList<>();
                     Fressian.readAll(ByteBuffer.wrap(in.readNBytes(max))).forEach(event -> add(event, ofFile));
@@ -82,6 +82,39 @@ public final class NetJournal {
         events.removeIf(event -> event.index() > last);
         events.sort(Comparator.comparingLong(Event::index));
         return events;
+    }
+
+    /** All events of the messages from or to these parties, in order. Empty if any of them cannot be read. */
+    public static List<Event> allOf(Path store, List<String> parties) {
+        List<Event> events = new ArrayList<>();
+        try {
+            for (Path file : files(store.resolve("net-journal"))) {
+                try (InputStream in = StoreFile.open(file)) {
+                    byte[] bytes = in.readNBytes(MAX_WHOLE_BYTES);
+                    if (in.read() >= 0) {
+                        return List.of();
+                    }
+                    // A file spells out each name at least once, and searching takes much less time than parsing.
+                    if (parties.stream().anyMatch(new String(bytes, StandardCharsets.ISO_8859_1)::contains)) {
+                        Fressian.readAll(ByteBuffer.wrap(bytes)).forEach(event -> add(event, events));
+                        events.removeIf(event -> !parties.contains(event.what().src())
+                                && !parties.contains(event.what().dest()));
+                    }
+                }
+            }
+        } catch (IOException e) {
+            return List.of();
+        }
+        events.sort(Comparator.comparingLong(Event::index));
+        return events;
+    }
+
+    private static List<Path> files(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.filter(each -> FILE.matcher(each.toString()).matches())
+                    .sorted()
+                    .toList();
+        }
     }
 
     /** {@code #ev [id time :send #msg [id src dest body]]}. */

@@ -13,20 +13,23 @@ import tools.jackson.databind.node.ObjectNode;
 public record CellDetail(
         List<OpCounts> byFunction,
         List<Traffic> network,
+        List<ServiceRequests> services,
         List<LastWords> lastWords,
         TimeSeries course,
         List<FaultImpact> impacts) {
-    public static final CellDetail NONE = new CellDetail(List.of(), List.of(), List.of(), TimeSeries.NONE, List.of());
+    public static final CellDetail NONE =
+            new CellDetail(List.of(), List.of(), List.of(), List.of(), TimeSeries.NONE, List.of());
 
     public CellDetail {
         byFunction = List.copyOf(byFunction);
         network = List.copyOf(network);
+        services = List.copyOf(services);
         lastWords = List.copyOf(lastWords);
         impacts = List.copyOf(impacts);
     }
 
     public CellDetail withImpacts(List<FaultImpact> found) {
-        return new CellDetail(byFunction, network, lastWords, course, found);
+        return new CellDetail(byFunction, network, services, lastWords, course, found);
     }
 
     /** The {@link #course} without the partitions that cut no link, which older archives have among its faults. */
@@ -57,6 +60,9 @@ public record CellDetail(
             long received,
             long messages,
             @Nullable Double perOp) {}
+
+    /** How many requests of one type a service such as lin-kv has answered with {@code ok}, or with the error of this name. */
+    public record ServiceRequests(String service, String type, String outcome, long count) {}
 
     /** The last lines of a node's log. If the node had a panic, it comes first. */
     public record LastWords(String node, List<String> lines) {
@@ -98,6 +104,7 @@ public record CellDetail(
     /** Adds the fields that are optional or that earlier versions did not write. */
     static void addDefaults(ObjectNode json) {
         json.putIfAbsent("impacts", json.arrayNode());
+        json.putIfAbsent("services", json.arrayNode());
         for (JsonNode impact : json.path("impacts")) {
             if (impact instanceof ObjectNode fields) {
                 fields.putIfAbsent("nodes", json.arrayNode());

@@ -33,6 +33,10 @@ public final class SampleDetails {
                         new CellDetail.Traffic("all", 9000, 8800, 9000, 2.25),
                         new CellDetail.Traffic("clients", 8000, 8000, 8000, null),
                         new CellDetail.Traffic("servers", 1000, 800, 1000, 0.25)),
+                List.of(
+                        new CellDetail.ServiceRequests("lin-kv", "cas", "ok", 300),
+                        new CellDetail.ServiceRequests("lin-kv", "cas", "precondition-failed", 100),
+                        new CellDetail.ServiceRequests("lin-kv", "read", "ok", 400)),
                 lastWords,
                 new TimeSeries(
                         SECONDS,

@@ -110,6 +110,8 @@ final class CellPagesIT {
                 "The node panicked.",
                 "warning: node n1 died",
                 "<td>1,987</td>",
+                "<th scope=\"col\">ok</th><th scope=\"col\">precondition-failed</th>",
+                "lin-kv cas</th><td>400</td><td>300 (75 %)</td><td>100 (25 %)</td>",
                 "panic: out of luck",
                 "id=\"latency\"",
                 "./glomers run")) {

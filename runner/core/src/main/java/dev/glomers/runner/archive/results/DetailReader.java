@@ -7,11 +7,13 @@ import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.text.Cut;
 import dev.glomers.runner.archive.CellDetail;
 import dev.glomers.runner.archive.CellDetail.TimeSeries;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the details for a cell's page from the results, the history and the nodes' logs. Any part can be missing.
@@ -38,6 +40,7 @@ final class DetailReader {
                         .filter(group -> !ResultMap.map(net, group).isEmpty())
                         .map(group -> traffic(group, ResultMap.map(net, group)))
                         .toList(),
+                services(ResultMap.map(net, "services")),
                 nodes.stream()
                         .map(node -> new CellDetail.LastWords(node, nodeLogs.excerpt(node)))
                         .filter(words -> !words.lines().isEmpty())
@@ -64,6 +67,22 @@ final class DetailReader {
                 count(of, "recv-count"),
                 count(of, "msg-count"),
                 perOp.isPresent() ? Double.valueOf(perOp.getAsDouble()) : null);
+    }
+
+    private static List<CellDetail.ServiceRequests> services(Map<?, ?> byService) {
+        List<CellDetail.ServiceRequests> all = new ArrayList<>();
+        byService.forEach((service, byType) -> ResultMap.fields(byType)
+                .forEach((type, byOutcome) -> ResultMap.fields(byOutcome)
+                        .forEach((outcome, count) -> all.add(new CellDetail.ServiceRequests(
+                                name(service),
+                                name(type),
+                                name(outcome),
+                                Math.round(MetricsReader.number(count).orElse(0)))))));
+        return all.stream().limit(MAX_FUNCTIONS).toList();
+    }
+
+    private static String name(@Nullable Object key) {
+        return Cut.at(String.valueOf(key), MAX_NAME_LENGTH);
     }
 
     private static long count(Map<?, ?> of, String key) {

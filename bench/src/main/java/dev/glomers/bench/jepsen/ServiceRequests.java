@@ -1,0 +1,50 @@
+package dev.glomers.bench.jepsen;
+
+import dev.glomers.bench.sim.ServiceCounts;
+import dev.glomers.bench.sim.service.Services;
+import dev.glomers.bench.support.store.NetJournal;
+import dev.glomers.checkers.edn.Edn;
+import dev.glomers.checkers.edn.Keyword;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Counts the requests to the services in Maelstrom's journal, since its results do not tell them from other messages. */
+final class ServiceRequests {
+    private ServiceRequests() {}
+
+    /** The results with {@code :services} below {@code :net}, as the simulator writes them. */
+    static Map<?, ?> addTo(Map<?, ?> results, Path store) {
+        if (!(Edn.at(results, "net") instanceof Map<?, ?> net)) {
+            return results;
+        }
+        Map<?, ?> counts = count(store).toEdn();
+        return counts.isEmpty() ? results : with(results, "net", with(net, "services", counts));
+    }
+
+    private static ServiceCounts count(Path store) {
+        ServiceCounts counts = new ServiceCounts();
+        // A service handles one request at a time, and a request need not have a msg_id.
+        Map<String, String> lastTypes = new TreeMap<>();
+        for (NetJournal.Event event : NetJournal.allOf(store, Services.IDS)) {
+            NetJournal.Sent message = event.what();
+            if (!event.isSend() && Services.IDS.contains(message.dest())) {
+                lastTypes.put(message.dest(), String.valueOf(message.get("type")));
+            } else if (event.isSend() && lastTypes.containsKey(message.src())) {
+                counts.add(
+                        message.src(),
+                        lastTypes.remove(message.src()),
+                        message.get("code") instanceof Long code ? code : null);
+            }
+        }
+        return counts;
+    }
+
+    private static Map<?, ?> with(Map<?, ?> map, String key, Object value) {
+        Map<@Nullable Object, @Nullable Object> all = new LinkedHashMap<>(map);
+        all.put(Keyword.of(key), value);
+        return all;
+    }
+}
