@@ -1,7 +1,9 @@
 #!/usr/bin/env -S python3 -BS
 import base64
 import json
+import random
 import threading
+import time
 
 from solver import MISTAKE, Node
 
@@ -21,11 +23,13 @@ class Broadcast(Node):
 
     async def on_topology(self, body):
         self.peers = body["topology"][self.id]
+        if MISTAKE == "ring":
+            self.peers = [self.nodes[self.nodes.index(self.id) - 2]]
         if MISTAKE == "thread-dies":
             threading.Thread(target=lambda: json.dumps(self.seen), name="gossip").start()
 
     async def on_read(self, body):
-        return {"messages": sorted(self.seen)}
+        return {"messages": sorted(self.seen)[-20 if MISTAKE == "keeps-newest" else 0 :]}
 
     async def on_broadcast(self, body):
         self.learn(body["message"])
@@ -36,11 +40,14 @@ class Broadcast(Node):
         if MISTAKE == "gives-up":
             for peer in self.peers:
                 self.resume(self.insist(peer, 0.05, 3, type="news", items=[value]))
+        elif MISTAKE == "random-peers":
+            for peer in random.sample([node for node in self.nodes if node != self.id], 2):
+                self.send(peer, type="news", items=[value])
         elif MISTAKE in ENCODINGS:
             self.tell(type="packed", items=ENCODINGS[MISTAKE](sorted(self.seen)))
         elif MISTAKE == "bitmap":
             self.tell(type="bits", bits=hex(1 << value))
-        elif MISTAKE not in ("replaces", "thread-dies") and (MISTAKE != "full-batches" or len(self.batch) == 16):
+        elif MISTAKE not in ("replaces", "thread-dies", "starved-timer") and (MISTAKE != "full-batches" or len(self.batch) == 16):
             self.tell(type="news", items=self.batch)
             self.batch = []
 
@@ -64,4 +71,38 @@ class Broadcast(Node):
             self.tell(type="news", items=sorted(self.seen))
 
 
-Broadcast().run()
+class Acknowledged(Broadcast):
+    """Sends each value to all nodes, and expects a response."""
+
+    pending, responses = set(), 0
+
+    async def on_broadcast(self, body):
+        self.seen.add(body["message"])
+        for peer in self.peers:
+            self.pending.add((peer, body["message"]))
+            self.resume(self.deliver(peer, body["message"]))
+
+    async def deliver(self, peer, value):
+        pause = 0.4
+        while (peer, value) in self.pending:
+            if await self.ask(peer, pause, type="news", items=[value]):
+                self.pending -= {each for each in self.pending if each[0] == peer and (each[1] == value or MISTAKE == "acks-all")}
+                self.responses += 1
+                if MISTAKE == "acks-lock-up" and self.id == "n0" and self.responses == 10:
+                    self.send(peer, type="news", msg_id=next(self.ids), items=[value])
+                    time.sleep(3600)
+            elif MISTAKE == "acks-deadlock" and self.id == "n0":
+                time.sleep(3600)
+            pause *= 8 if MISTAKE == "acks-back-off" else 1
+
+    async def on_news(self, body):
+        self.seen.update(body["items"])
+
+
+class Blocking(Broadcast):
+    async def on_broadcast(self, body):
+        self.send(self.peers[0], type="news", msg_id=1, items=[body["message"]])
+        time.sleep(3600)
+
+
+{"acks": Acknowledged, "blocks": Blocking}.get(MISTAKE.split("-")[0], Broadcast)().run()

@@ -1,4 +1,6 @@
 #!/usr/bin/env -S python3 -BS
+import time
+
 from solver import MISTAKE, Node
 
 
@@ -12,6 +14,8 @@ class Local(Node):
         log = self.logs.setdefault(key, {})
         self.count += 1
         offset = await self.next_offset(key, log)
+        if MISTAKE == "check-then-act":
+            await self.sleep(0.002)
         log[offset] = body["msg"]
         if MISTAKE in ("own-offsets", "copies-late", "odd-and-even"):
             self.resume(self.copy(topic=key, at=offset, item=body["msg"]))
@@ -30,6 +34,11 @@ class Local(Node):
                 return old
             if await self.cas("lin-kv", "next-" + key, old, old + 1) or MISTAKE == "kv-ignores-cas":
                 return old
+        if MISTAKE == "never-advances":
+            await self.sleep(0.002)
+            return 0
+        if MISTAKE == "offset-as-index":
+            return len(log) * 4 // 3
         return 2 * self.count + int(self.id[1:]) if MISTAKE == "odd-and-even" else len(log)
 
     async def on_copy(self, body):
@@ -40,7 +49,7 @@ class Local(Node):
             return {"msgs": (await self.ask("n0", type="poll", offsets=body["offsets"]))["msgs"]}
         found = {key: await self.entries(key, start) for key, start in body["offsets"].items()}
         # A key whose polls are all empty keeps the checker from a verdict, and the cause must be found in both cases.
-        omits_empty = MISTAKE in ("from-zero", "forgets-commits", "own-offsets", "copies-late", "kv-holes")
+        omits_empty = MISTAKE in ("from-zero", "forgets-commits", "own-offsets", "copies-late", "kv-holes", "offset-as-index")
         return {"msgs": {key: entries for key, entries in found.items() if entries or not omits_empty}}
 
     async def entries(self, key, start):
@@ -49,6 +58,7 @@ class Local(Node):
         wrong = {
             "exclusive": right[1:],
             "from-zero": log,
+            "offset-as-index": log[start:],
             "newest": right[-3:],
             "without-last": right[:-1],
             "renumbers": [(i, entry[1]) for i, entry in enumerate(right)],
@@ -95,4 +105,23 @@ class Lists(Local):
         return list(enumerate(await self.read("lin-kv", key, [])))[start:]
 
 
-{"kv": Stored, "list": Lists}.get(MISTAKE.split("-")[0], Local)().run()
+class Objects(Local):
+    async def on_send(self, body):
+        while True:
+            old = await self.read("lin-kv", body["key"], {})
+            if await self.cas("lin-kv", body["key"], old, {**old, len(old): body["msg"]}):
+                return {"offset": len(old)}
+
+    async def entries(self, key, start):
+        return [(int(at), item) for at, item in (await self.read("lin-kv", key, {})).items() if int(at) >= start]
+
+
+class Forwarding(Local):
+    """Waits for the other node in its only thread, and reads nothing in the meantime."""
+
+    async def on_send(self, body):
+        self.send(self.peers[0], type="copy", msg_id=1, topic=body["key"], at=0, item=body["msg"])
+        time.sleep(3600)
+
+
+{"kv": Stored, "list": Lists, "object": Objects, "blocks": Forwarding}.get(MISTAKE.split("-")[0], Local)().run()

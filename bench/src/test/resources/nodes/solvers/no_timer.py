@@ -8,12 +8,20 @@ encode, decode = (hex, lambda text: int(text, 16)) if MISTAKE.endswith("hex") el
 
 
 class Resender(Node):
-    numbers, pending = {}, {}
+    numbers, pending, started = {}, {}, time.monotonic()
 
     async def serve(self, src, body):
         await super().serve(src, body)
+        if "timer-dies" not in MISTAKE:
+            self.resend(body["type"])
+
+    async def tick(self):
+        if "timer-dies" in MISTAKE and time.monotonic() - self.started < 2:
+            self.resend("tick")
+
+    def resend(self, occasion):
         for (peer, tag), last in list(self.pending.items()):
-            if time.time() - last > 1 and not (MISTAKE.endswith("on-write") and body["type"] == "read"):
+            if time.time() - last > 1 and not (MISTAKE.endswith("on-write") and occasion == "read"):
                 self.pending[peer, tag] = time.time()
                 self.send(peer, type="share", tag=tag, number=encode(self.numbers[tag]))
 

@@ -64,7 +64,7 @@ class Node:
             pass
 
     async def on_init(self, body):
-        self.id = body["node_id"]
+        self.id, self.nodes = body["node_id"], body["node_ids"]
         self.peers = [node for node in body["node_ids"] if node != self.id]
         self.resume(self.ticks())
 
@@ -78,6 +78,9 @@ class Node:
         if "msg_id" in body:
             self.send(src, **{"type": body["type"] + "_ok", "in_reply_to": body["msg_id"], **fields})
 
+    def handled(self, lines):
+        return lines
+
     def run(self):
         rest = b""
         while True:
@@ -86,7 +89,7 @@ class Node:
                 self.resume(self.waiting.pop(heapq.heappop(self.timers)[1], None))
                 continue
             *lines, rest = (rest + (os.read(0, 65536) or sys.exit())).split(b"\n")
-            for message in map(json.loads, lines):
+            for message in map(json.loads, self.handled(lines)):
                 body = message["body"]
                 if "in_reply_to" in body:
                     self.resume(self.waiting.pop(body["in_reply_to"], None), body)

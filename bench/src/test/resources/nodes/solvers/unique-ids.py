@@ -6,7 +6,10 @@ from solver import MISTAKE, Node
 
 
 class Ids(Node):
-    count, seeded = 0, random.Random(1)
+    count, seeded, given = 0, random.Random(1), []
+
+    def handled(self, lines):
+        return lines[:1] if MISTAKE == "first-line" else lines
 
     async def on_generate(self, body):
         self.count += 1
@@ -16,7 +19,13 @@ class Ids(Node):
             return {"id": old}
         if MISTAKE == "leader" and self.id != "n0":
             return {"id": (await self.ask("n0", type="generate"))["id"]}
+        if MISTAKE == "drops-requests" and self.count % 25 == 0:
+            await self.wait(0, None)
+        if MISTAKE == "long-random":
+            self.given.append(self.given[-7] if self.count % 30 == 0 else f"{random.getrandbits(128):032x}")
+            return {"id": self.given[-1]}
         ids = {
+            "rounded": int(float((int(self.id[1:]) + 1 << 60) + self.count * 50)),
             "seconds": int(time.time()),
             "millis": f"{self.id}-{int(time.time() * 1000)}",
             "before-init": f"None-{self.count}",

@@ -2,6 +2,7 @@ package dev.glomers.bench;
 
 import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.cli.Bench;
@@ -9,6 +10,7 @@ import dev.glomers.bench.needs.Need;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -28,7 +30,12 @@ class BeginnersNodesIT {
     @ParameterizedTest
     @CsvFileSource(resources = "/nodes/beginner/first-lines.txt", delimiter = '|', quoteCharacter = '`')
     void theFirstLineNamesTheCauseAndTheSecondTheFix(
-            String language, String mistake, String workload, String cause, String fix, @TempDir Path directory) {
+            String language,
+            String mistake,
+            String workload,
+            String cause,
+            @Nullable String fix,
+            @TempDir Path directory) {
         String interpreter = language.equals("py") ? "python3" : language.equals("js") ? "node" : "ruby";
         needs(Need.program(interpreter), Need.VIRTUAL_TIME);
         boolean isLong = mistake.equals("msg-id-in-a-byte");
@@ -44,7 +51,12 @@ class BeginnersNodesIT {
                 .limit(2)
                 .map(line -> line.replaceFirst("^At [0-9.]+ s: ", "").strip())
                 .toList();
-        assertEquals(List.of(cause, fix.startsWith("Hint: ") ? fix : "Fix: " + fix), lines, run::toString);
+        if (fix == null) {
+            assertEquals(cause, lines.get(0), run::toString);
+            assertFalse(lines.get(1).matches("(Fix|Hint): .*"), run::toString);
+        } else {
+            assertEquals(List.of(cause, fix.startsWith("Hint: ") ? fix : "Fix: " + fix), lines, run::toString);
+        }
         if (run.exitCode() != Bench.CRASHED) {
             BenchRun again = BenchRun.of(directory, "check store/latest");
             assertEquals(run.exitCode(), again.exitCode(), () -> "the bench reads what it wrote: " + again);

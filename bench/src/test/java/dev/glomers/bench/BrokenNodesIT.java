@@ -62,7 +62,7 @@ class BrokenNodesIT {
             gossip         | Node n0 did not answer init within 10 s, Maelstrom's limit: it sent no init_ok, but other messages. Fix: answer init with init_ok first. The last one: {"src":"n0","dest":"n0","body":{"type":"hello"}}
             wrong-type     | Node n0 answered init with a message of type "init". Fix: answer it with init_ok. Its body: {"type":"init","in_reply_to":1}
             error          | Node n0 refused init with error 13 (crash): not today. Fix: answer it with init_ok.
-            ends           | Node n0 crashed with exit status 0. It ended as if its work were done. It had printed nothing to stdout. Fix: read messages from stdin until it ends. It wrote nothing to STDERR.
+            ends           | Node n0 crashed with exit status 0. It ended as if its work were done. It had printed nothing to stdout. It wrote nothing to STDERR.
             missing-module | Node n0 crashed with exit status 1. It said: ModuleNotFoundError: No module named 'maelstrom' (node.py:3). It had printed nothing to stdout. Fix: in line 3 of node.py, correct the name maelstrom, or install that module for this Python. Its stack and last lines on STDERR:
             segfault       | Node n0 crashed with exit status 139. SIGSEGV ended it: it used memory that is not its own. It had printed nothing to stdout. It wrote nothing to STDERR.
             """)

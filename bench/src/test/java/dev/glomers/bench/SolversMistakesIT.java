@@ -1,15 +1,12 @@
 package dev.glomers.bench;
 
-import static dev.glomers.bench.needs.Need.needs;
+import static dev.glomers.bench.SolverNodes.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.cli.Bench;
-import dev.glomers.bench.needs.Need;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -22,22 +19,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The first lines about nodes with the mistakes that solvers make. Numbers depend on timing, so they are left out. */
 final class SolversMistakesIT {
-    private static final Path NODES =
-            Path.of("src/test/resources/nodes/solvers").toAbsolutePath();
-    private static final List<String> DEFAULTS = List.of("--node-count 2", "--time-limit 1", "--rate 200", "--seed 1");
 
     @ParameterizedTest(name = "{0} {1}")
     @CsvFileSource(resources = "/nodes/solvers/causes.txt", delimiter = '|', quoteCharacter = '`')
     void theFirstLinesNameTheMistake(
             String workload, String mistake, @Nullable String options, String expected, @TempDir Path directory) {
-        assertFirstLinesHave(expected, run(workload, workload + ".py", mistake, options, directory));
+        assertFirstLinesHave(expected, run(workload, mistake, options, directory));
     }
 
     @ParameterizedTest(name = "{1}")
     @CsvFileSource(resources = "/nodes/solvers/lazy.txt", delimiter = '|', quoteCharacter = '`')
     void aNodeThatSkipsItsTaskPassesWithAWarning(
             String workload, String shortcut, String options, String expected, @TempDir Path directory) {
-        BenchRun run = run(workload, "lazy.py", shortcut, options, directory);
+        BenchRun run = run(workload, shortcut, options, directory);
 
         assertEquals(Bench.VALID, run.exitCode(), run::toString);
         assertFirstLinesHave(expected, run);
@@ -100,24 +94,6 @@ final class SolversMistakesIT {
                         .find(),
                 run::toString);
         assertEquals(Bench.INVALID, BenchRun.of(directory, "check store/latest").exitCode());
-    }
-
-    private static BenchRun run(
-            String workload, String node, String mistake, @Nullable String options, Path directory) {
-        needs(Need.PYTHON, Need.VIRTUAL_TIME);
-
-        List<String> words = new ArrayList<>(List.of("test", "-w", workload));
-        if (options != null) {
-            words.addAll(List.of(options.split(" ", -1)));
-        }
-        for (String option : DEFAULTS) {
-            List<String> tuple = List.of(option.split(" ", -1));
-            if (!words.contains(tuple.get(0))) {
-                words.addAll(tuple);
-            }
-        }
-        words.addAll(List.of("--bin", NODES.resolve(node).toString(), "--", mistake, directory.toString()));
-        return BenchRun.of(directory, words);
     }
 
     private static void assertFirstLinesHave(String expected, BenchRun run) {

@@ -8,6 +8,7 @@ import dev.glomers.checkers.picture.Finding;
 import dev.glomers.checkers.picture.MissingValue;
 import dev.glomers.checkers.text.RoundedNumbers;
 import dev.glomers.checkers.text.Sentences;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -125,15 +126,20 @@ public record ElementAnomalies(History history) {
         return new Finding(Sentences.withHint(cause, hint).text(), "", ops);
     }
 
-    /** The node's id helps only if no node gave out the id twice. */
-    private static String hintForId(List<Op> ops, List<String> nodes) {
+    /** The node's id helps only if no node gave out any id twice. */
+    private String hintForId(List<Op> ops, List<String> nodes) {
         String hint = "put the node's own id into each id";
         if (nodes.isEmpty()) {
             boolean isOfSeveralProcesses =
                     ops.stream().map(Op::process).distinct().count() > 1;
             return isOfSeveralProcesses ? "if different nodes gave it out, " + hint : "";
         }
-        return nodes.size() == ops.size() ? hint : "";
+        List<Op> all = history.clientOps().filter(op -> op.type() == OpType.OK).toList();
+        long distinct = all.stream()
+                .map(op -> Arrays.asList(history.node(op), op.value()))
+                .distinct()
+                .count();
+        return distinct == all.size() ? hint : "";
     }
 
     private static String whatWasRead(Op read) {

@@ -3,6 +3,7 @@ package dev.glomers.checkers;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.history.LocalOps;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.Finding;
@@ -28,9 +29,6 @@ public record StatsChecker(boolean isOfScenario) implements Checker {
                     "never-succeeded", "One kind of operation never succeeded.")
             .storedAs("stats")
             .in(AnomalyKind.Category.PROGRESS);
-
-    /** Functions of kafka that may never be ok. */
-    private static final List<String> MAY_CRASH = List.of("crash", "debug-topic-partitions");
 
     public StatsChecker() {
         this(false);
@@ -62,7 +60,7 @@ public record StatsChecker(boolean isOfScenario) implements Checker {
         Map<Keyword, Object> functions = new LinkedHashMap<>();
         for (Map.Entry<String, Map<OpType, Long>> each : byFunction.entrySet()) {
             boolean wasOk = each.getValue().containsKey(OpType.OK);
-            if (!(wasOk || isOfScenario && all.containsKey(OpType.OK) || MAY_CRASH.contains(each.getKey()))) {
+            if (!(wasOk || isOfScenario && all.containsKey(OpType.OK) || LocalOps.NEVER_OK.contains(each.getKey()))) {
                 missing.add(each.getKey());
             }
             functions.put(

@@ -150,13 +150,13 @@ final class AnomalySummary {
             return;
         }
         Optional<String> withinNode = history.flatMap(AnomalySummary::repeatedByOneNode);
-        String origin = withinNode
-                .or(() -> history.flatMap(AnomalySummary::sharedByNodes))
-                .map(fact -> ". " + fact)
-                .orElse("");
-        // The node's id does not help against ids that one node repeats.
+        Optional<String> betweenNodes = history.flatMap(AnomalySummary::sharedByNodes);
+        String origin =
+                withinNode.or(() -> betweenNodes).map(fact -> ". " + fact).orElse("");
+        // The node's id helps only if different nodes gave out the same id, and no node repeated one of its own.
+        boolean lacksNodeId = betweenNodes.isPresent() && withinNode.isEmpty() && !omitsAdvice;
         String hint = RoundedNumbers.hint(duplicated.keySet())
-                .orElse(withinNode.isPresent() || omitsAdvice ? "" : "put the node's own id into each id");
+                .orElse(lacksNodeId ? "put the node's own id into each id" : "");
         sentences.add(Sentences.withHint(were + " given out more than once: " + examples + origin, hint)
                 .text());
     }

@@ -5,6 +5,7 @@ import dev.glomers.checkers.ResultMap;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.history.LocalOps;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.text.Cut;
@@ -24,8 +25,6 @@ import org.jspecify.annotations.Nullable;
 public final class FailedOps {
     private static final int MAX_KINDS = 5;
     private static final int MAX_TEXT = 160;
-    /** Functions of kafka that always end in :info. Maelstrom's statistics ignore them, too. */
-    public static final List<String> NEVER_OK = List.of("crash", "debug-topic-partitions");
 
     private static final String MALFORMED = "with a malformed response";
     private static final int MAX_ERROR = 120;
@@ -112,7 +111,7 @@ public final class FailedOps {
         for (Map.Entry<?, ?> entry : ResultMap.map(stats, "by-f").entrySet()) {
             Map<?, ?> byF = ResultMap.fields(entry.getValue());
             String name = ResultMap.name(entry.getKey());
-            if (!VerdictText.isBad(byF) || NEVER_OK.contains(name)) {
+            if (!VerdictText.isBad(byF) || LocalOps.NEVER_OK.contains(name)) {
                 continue;
             }
             if (sentences.size() == MAX_KINDS) {

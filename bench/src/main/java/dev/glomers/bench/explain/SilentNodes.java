@@ -3,6 +3,7 @@ package dev.glomers.bench.explain;
 import dev.glomers.bench.sim.NodeProblem;
 import dev.glomers.bench.workload.Timeouts;
 import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.history.LocalOps;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.Scene;
@@ -28,6 +29,10 @@ public final class SilentNodes {
     /** The same for requests of one kind, if none of them was answered. */
     private static final int MIN_UNANSWERED_OF_KIND = 2;
 
+    /** Maelstrom drops some malformed output without a trace, so its store has no evidence for any hint. */
+    private static final String NO_REASON =
+            "The logs do not say why. The simulator also reports output that Maelstrom silently ignores.";
+
     private SilentNodes() {}
 
     /**
@@ -42,7 +47,8 @@ public final class SilentNodes {
         }
         Map<String, List<Op>> byNode = new TreeMap<>();
         history.clientOps()
-                .filter(op -> op.type() != OpType.INVOKE)
+                .filter(op -> op.type() != OpType.INVOKE
+                        && !LocalOps.isLocal(history.invocation(op).orElse(op)))
                 .forEach(op -> scene.node(op.process())
                         .ifPresent(node -> byNode.computeIfAbsent(node, first -> new ArrayList<>())
                                 .add(op)));
@@ -58,6 +64,7 @@ public final class SilentNodes {
             Consumer<Sentences> report =
                     advice -> problems.add(new NodeProblem(NodeProblem.Type.UNANSWERED, node, advice));
             if (kind.isPresent()) {
+                // The fix needs a node that answered all other requests, and none of those with nothing to report.
                 boolean hasNothingToReport = kinds.containsValue(kind.get());
                 report.accept(new Sentences(
                         "never answered %s: %s requests timed out".formatted(kind.get(), unanswered),
@@ -115,13 +122,9 @@ public final class SilentNodes {
                     "did not answer %s of %s requests in time, but answered others in between"
                             .formatted(unanswered, ops.size()),
                     "",
-                    "The logs do not say why. Maelstrom logs nothing when it ignores the second of two messages on one line.");
+                    NO_REASON);
         }
-        return new Sentences(
-                since(ops, heard),
-                "",
-                "The logs do not say why. Maelstrom logs nothing when it mutes a node for a line that begins like a list,"
-                        + " such as \"[2026-01-01 10:00] up\".");
+        return new Sentences(since(ops, heard), "", NO_REASON);
     }
 
     /** @param heard the number of requests before the node fell silent */

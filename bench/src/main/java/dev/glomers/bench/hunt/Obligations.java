@@ -13,6 +13,7 @@ import dev.glomers.checkers.Obligation;
 import dev.glomers.checkers.Observation;
 import dev.glomers.checkers.ResultMap;
 import dev.glomers.checkers.edn.Edn;
+import dev.glomers.checkers.history.LocalOps;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.history.ProgramOps;
@@ -73,7 +74,7 @@ public final class Obligations {
             ProgramOps.RESERVED.forEach(hasSucceeded::remove);
         } else if (plan.workload().definition().isEmpty()) {
             TestChecks.KAFKA_CLIENT_OPS.forEach(hasSucceeded::remove);
-            hasSucceeded.remove("debug-topic-partitions");
+            LocalOps.NEVER_OK.forEach(hasSucceeded::remove);
         }
         List<Observation> all = new ArrayList<>(result.observations());
         Set<Obligation> reported = Observation.decisive(all).keySet();

@@ -28,18 +28,18 @@ public record NodeEnd(int status, Optional<Panic> panic, String lastLine, int lo
         return said.isEmpty() || said.startsWith("Picked up ") ? "" : " It said: " + said;
     }
 
+    /** Only an error in the log is evidence. A status of 0 is none, since a signal or an error can also end a loop that reads. */
     private String fix() {
-        String fix = panic.map(Panic::fix).orElseGet(() -> Panic.fixOf(lastLine));
-        return fix.isEmpty() && panic.isEmpty() && status == 0 ? "read messages from stdin until it ends" : fix;
+        return panic.map(Panic::fix).orElseGet(() -> Panic.fixOf(lastLine));
     }
 
     /** {@code exit status 1. It said: no memory}. */
     Sentences describe() {
+        // The hint needs an end without any error, after a line that is too long for that buffer.
         if (status == 0 && longestMessage >= MAX_GO_LINE_BYTES && panic.isEmpty()) {
-            return new Sentences(
-                    "exit status 0 after a message of " + UnitFormat.count(longestMessage)
-                            + " bytes. Go's Scanner ends at a line of more than 64 KiB, as if there were no more.",
-                    "let it read longer lines, with in.Buffer(nil, 16<<20), or send shorter messages");
+            return Sentences.withHint(
+                    "exit status 0 after a message of " + UnitFormat.count(longestMessage) + " bytes.",
+                    "if it reads with Go's Scanner, which ends at a line of more than 64 KiB, call in.Buffer(nil, 16<<20)");
         }
         String meaning = MEANINGS.getOrDefault(Integer.toString(status), "");
         return new Sentences("exit status " + status + "." + (meaning.isEmpty() ? "" : " " + meaning) + said(), fix());
@@ -54,6 +54,6 @@ public record NodeEnd(int status, Optional<Panic> panic, String lastLine, int lo
                 ? describe()
                 : new Sentences("exit status " + status + ". " + suspicion + said(), "");
         String cause = hasSent ? why.cause() : Sentences.sentence(why.cause()) + " It had printed nothing to stdout.";
-        return new Sentences("crashed with " + cause, why.fix());
+        return why.withCause("crashed with " + cause);
     }
 }

@@ -49,6 +49,10 @@ public final class IdleNodes {
         this.scene = scene;
         this.activity = activity;
         for (Operation request : scene.requests()) {
+            // No checker looks at the response to an assign, so it does not show that its node serves the log.
+            if (request.last().isOk("assign")) {
+                continue;
+            }
             scene.node(request.invocation().process())
                     .ifPresent(node -> requests.computeIfAbsent(node, first -> new ArrayList<>())
                             .add(request));

@@ -28,7 +28,7 @@ record UnansweredRequests(String node, Optional<String> function, long sinceNano
     static List<UnansweredRequests> in(Scene scene) {
         Map<String, List<Operation>> byNode = new LinkedHashMap<>();
         scene.nodes().forEach(node -> byNode.put(node, new ArrayList<>()));
-        for (Operation request : scene.clientOperations()) {
+        for (Operation request : scene.requests()) {
             if (request.completion().isPresent()) {
                 scene.node(request.invocation().process()).map(byNode::get).ifPresent(all -> all.add(request));
             }

@@ -5,6 +5,7 @@ import dev.glomers.bench.workload.generator.Context;
 import dev.glomers.bench.workload.generator.Generator;
 import dev.glomers.bench.workload.generator.Generators;
 import dev.glomers.bench.workload.generator.Step;
+import dev.glomers.checkers.history.LocalOps;
 import dev.glomers.checkers.history.Op;
 import java.util.List;
 import java.util.Set;
@@ -42,7 +43,7 @@ record FinalPolls(Seed seed, SortedMap<Long, Long> highest, SortedMap<Long, Long
     private Generator polls(Set<Long> keys, int thread) {
         return Generators.sequence(List.of(
                 Generators.once(KafkaOp.crash()),
-                Generators.once(KafkaOp.assign(keys).with(KafkaOp.SEEK_TO_BEGINNING.name(), true)),
+                Generators.once(KafkaOp.assign(keys).with(LocalOps.SEEK_TO_BEGINNING.name(), true)),
                 Generators.stagger(
                         seed.fork("poll " + thread),
                         POLL_INTERVAL_SECONDS,

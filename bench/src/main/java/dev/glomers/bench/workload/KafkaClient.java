@@ -5,6 +5,7 @@ import dev.glomers.bench.client.JsonEdn;
 import dev.glomers.bench.client.Rpc;
 import dev.glomers.bench.client.Schema;
 import dev.glomers.bench.client.WorkloadClient;
+import dev.glomers.checkers.history.LocalOps;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.wire.Json;
 import java.util.LinkedHashMap;
@@ -93,7 +94,7 @@ final class KafkaClient implements WorkloadClient {
     /** Keys that were assigned before keep their position; the others begin at 0 or at the committed offset. */
     private void assign(Op op, Exchange exchange) {
         List<String> keys = KafkaOp.keys(op.value());
-        if (op.extra().containsKey(KafkaOp.SEEK_TO_BEGINNING)) {
+        if (op.extra().containsKey(LocalOps.SEEK_TO_BEGINNING)) {
             reassign(keys, Map.of());
             exchange.ok(op.value());
             return;

@@ -25,8 +25,6 @@ final class KafkaOp {
     static final String POLL = "poll";
     static final String ASSIGN = "assign";
     static final String CRASH = "crash";
-    /** In an assign: poll all keys from their beginning. */
-    static final Keyword SEEK_TO_BEGINNING = Keyword.of("seek-to-beginning?");
 
     static final long NONE = -1;
     private static final Keyword SEND_STEP = Keyword.of(SEND);

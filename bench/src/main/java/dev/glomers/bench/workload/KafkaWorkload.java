@@ -11,6 +11,7 @@ import dev.glomers.bench.workload.generator.Plan;
 import dev.glomers.bench.workload.generator.Step;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
+import dev.glomers.checkers.history.LocalOps;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.kafka.KafkaChecker;
@@ -55,7 +56,7 @@ final class KafkaWorkload {
 
     /** Polls that go back in a log look like messages out of order. */
     private static Optional<String> problem(@Nullable Op last, Plan next) {
-        boolean goesBack = next.extra().containsKey(KafkaOp.SEEK_TO_BEGINNING);
+        boolean goesBack = next.extra().containsKey(LocalOps.SEEK_TO_BEGINNING);
         return goesBack && last != null && last.type() != OpType.INFO
                 ? Optional.of("from the beginning only follows a crash")
                 : Optional.empty();

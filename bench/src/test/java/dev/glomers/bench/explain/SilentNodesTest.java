@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.glomers.checkers.history.HistoryFile;
 import dev.glomers.checkers.picture.Scene;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.checkers.text.Warning;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +22,10 @@ final class SilentNodesTest {
 
     /** @param ops each with its process, function, value, and ? if it timed out */
     private List<String> found(String... ops) throws IOException {
+        return found(true, ops);
+    }
+
+    private List<String> found(boolean isOfBench, String... ops) throws IOException {
         StringBuilder lines = new StringBuilder();
         for (int i = 0; i < ops.length; i++) {
             String[] op = ops[i].split(" ", 4);
@@ -31,7 +36,10 @@ final class SilentNodesTest {
         }
         Path file = Files.writeString(folder.resolve("history.edn"), lines);
         return SilentNodes.of(
-                        new Scene("", "", List.of("n0"), 1, List.of(), HistoryFile.read(file)), Set.of(), true, false)
+                        new Scene("", "", List.of("n0"), 1, List.of(), HistoryFile.read(file)),
+                        Set.of(),
+                        isOfBench,
+                        false)
                 .stream()
                 .map(Warning::text)
                 .toList();
@@ -63,5 +71,20 @@ final class SilentNodesTest {
                 found("0 add 1", "0 add 2", "0 add 3 ?", "1 add 4 ?", "2 add 5 ?"));
         assertEquals(List.of(), found("0 add 1 ?", "1 add 2 ?", "2 add 3 ?", "3 add 4"));
         assertEquals(List.of(), found("0 poll 1", "0 assign [1]", "0 poll 1"));
+    }
+
+    @Test
+    void whatTheClientCompletesByItselfIsNoAnswer() throws IOException {
+        String seek = "3 assign [1],:seek-to-beginning?,true";
+        List<String> onMaelstrom =
+                found(false, "0 send 0", "0 send 1", "0 send 2 ?", "1 send 3 ?", "2 crash nil", seek, "3 poll 1 ?");
+        List<String> withRequest = found(false, "0 send 1", "0 send 2 ?", "1 send 3 ?", "3 assign [1]", "3 poll 1 ?");
+
+        assertEquals(
+                "Node n0 stopped answering after 1.1 s: the last 3 requests got no response in time.",
+                Sentences.firstSentence(onMaelstrom.get(0)));
+        assertEquals(
+                "Node n0 did not answer 3 of 5 requests in time, but answered others in between.",
+                Sentences.firstSentence(withRequest.get(0)));
     }
 }

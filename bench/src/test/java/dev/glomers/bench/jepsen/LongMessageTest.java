@@ -19,14 +19,10 @@ final class LongMessageTest {
     @Test
     void aNodeThatEndsAfterALongMessageIsToldToReadLongerLines() {
         assertEquals(
-                "crashed with exit status 0 after a message of 70,000 bytes. Go's Scanner ends at a line of more than 64 KiB,"
-                        + " as if there were no more.\nFix: let it read longer lines, with in.Buffer(nil, 16<<20), or send"
-                        + " shorter messages.",
+                "crashed with exit status 0 after a message of 70,000 bytes.\nHint: if it reads with Go's Scanner,"
+                        + " which ends at a line of more than 64 KiB, call in.Buffer(nil, 16<<20).",
                 end(0, 70_000));
-        assertEquals(
-                "crashed with exit status 0. It ended as if its work were done.\n"
-                        + "Fix: read messages from stdin until it ends.",
-                end(0, 60_000));
+        assertEquals("crashed with exit status 0. It ended as if its work were done.", end(0, 60_000));
         assertEquals("crashed with exit status 1.", end(1, 70_000));
     }
 

@@ -19,9 +19,9 @@ final class ProcessReportTest {
     @Test
     void aNodeThatEndedAfterALongLineMayUseGosScanner() {
         assertEquals(
-                "let it read longer lines, with in.Buffer(nil, 16<<20), or send shorter messages",
+                "if it reads with Go's Scanner, which ends at a line of more than 64 KiB, call in.Buffer(nil, 16<<20)",
                 fix(70_000, "12:00 got a message"));
-        assertEquals("read messages from stdin until it ends", fix(60_000, "12:00 got a message"));
+        assertEquals("", fix(60_000, "12:00 got a message"));
         assertEquals("", fix(70_000, "PHP Fatal error:  Uncaught Error: no such thing in /home/me/crash.php:8"));
     }
 }

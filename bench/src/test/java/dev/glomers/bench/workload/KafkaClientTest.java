@@ -15,6 +15,7 @@ import dev.glomers.bench.support.Seed;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Completion;
+import dev.glomers.checkers.history.LocalOps;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.wire.Json;
@@ -174,7 +175,7 @@ class KafkaClientTest {
     @Test
     void seekingToTheBeginningSendsNoRequest() throws InterruptedException {
         assigned("[\"7\"]", "{\"7\":5}");
-        assertEquals("OK [\"7\" \"8\"]", done("assign", "[\"7\" \"8\"]", Map.of(KafkaOp.SEEK_TO_BEGINNING, true)));
+        assertEquals("OK [\"7\" \"8\"]", done("assign", "[\"7\" \"8\"]", Map.of(LocalOps.SEEK_TO_BEGINNING, true)));
         assertEquals(List.of(), requests);
         assertEquals(poll("{\"7\":0,\"8\":0}"), polled("{}"));
     }

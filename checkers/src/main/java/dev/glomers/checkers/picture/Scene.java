@@ -2,6 +2,7 @@ package dev.glomers.checkers.picture;
 
 import dev.glomers.checkers.history.ClientAssignment;
 import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.history.LocalOps;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.ProgramOps;
 import java.util.ArrayList;
@@ -64,11 +65,10 @@ public record Scene(
                 .toList();
     }
 
-    /** The operations that reach a node. The client of kafka completes two kinds of ops without a request. */
+    /** The operations that reach a node.  */
     public List<Operation> requests() {
         return clientOperations().stream()
-                .filter(each ->
-                        !List.of("crash", "assign").contains(each.invocation().f()))
+                .filter(each -> !LocalOps.isLocal(each.invocation()))
                 .toList();
     }
 

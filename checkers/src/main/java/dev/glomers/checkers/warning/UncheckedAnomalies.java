@@ -8,10 +8,10 @@ import dev.glomers.checkers.RepeatedElements;
 import dev.glomers.checkers.SetFullChecker;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.edn.Edn;
-import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.elle.ListAppendChecker;
 import dev.glomers.checkers.elle.RwRegisterChecker;
 import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.history.LocalOps;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.kafka.KafkaChecker;
@@ -132,7 +132,7 @@ public final class UncheckedAnomalies {
     }
 
     private Optional<Sentences> missingFinalPoll() {
-        int seek = lastIndex(op -> op.f().equals("assign") && op.isMarked(Keyword.of("seek-to-beginning?")));
+        int seek = lastIndex(LocalOps::isSeek);
         return !history.has("poll") || seek >= 0 && has(op -> op.index() > seek && op.isOk("poll"))
                 ? Optional.empty()
                 : Optional.of(noFinal("poll"));

@@ -63,12 +63,16 @@ class BeginnersScreenIT {
         List<String> withoutFix = new ArrayList<>();
         for (String name : names) {
             int first = firstOf(name, lines);
-            if (first < 0 || !lines.get(first + 1).matches("    (Fix|Hint): .*")) {
+            boolean hasFix = first >= 0 && lines.get(first + 1).matches("    (Fix|Hint): .*");
+            if (!hasFix) {
                 withoutFix.add(name);
             }
-            told.addAll(first < 0 ? List.of(name + "?") : lines.subList(first, first + 2));
+            told.addAll(first < 0 ? List.of(name + "?") : lines.subList(first, first + (hasFix ? 2 : 1)));
         }
-        assertEquals(List.of(), withoutFix, run::toString);
+        // An exit status of 0 does not show why a node has stopped reading.
+        assertEquals(List.of("reads-one-line"), withoutFix, run::toString);
+        // Without a fix, the path of the log is on the first line.
+        told.replaceAll(line -> line.replaceFirst(" Its log is .*", ""));
         Golden.check("beginners.txt", Files.writeString(folder.resolve("told.txt"), String.join("\n", told) + "\n"));
     }
 

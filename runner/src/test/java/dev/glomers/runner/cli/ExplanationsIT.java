@@ -7,11 +7,20 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.needs.Need;
+import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.history.HistoryFile;
+import dev.glomers.checkers.picture.Operation;
+import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.CellDetail;
+import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -229,5 +238,56 @@ class ExplanationsIT {
                 "{node-count: 3, rate: 10, time-limit: 3}");
 
         assertSays(screen, "✗ unknown", ABSENT);
+    }
+
+    /** The page must count each message between the nodes and lin-kv, since a request has one response. */
+    @Test
+    void thePageOfATestCountsItsRequestsToServices() throws IOException {
+        Path node =
+                Path.of("../bench/src/test/resources/nodes/solvers/kafka.py").toAbsolutePath();
+        run("kafka", node + ", list-none", "{node-count: 2, concurrency: 2n, time-limit: 1, rate: 300, latency: 5}");
+
+        CellDetail detail = Archive.detail(
+                        onlyRun().directory(), onlyRun().cells().get(0).id())
+                .orElseThrow();
+        long requests = detail.services().stream()
+                .mapToLong(CellDetail.ServiceRequests::count)
+                .sum();
+        assertEquals(detail.network().get(2).sent(), 2 * requests, detail.services()::toString);
+        assertTrue(
+                detail.services().stream()
+                        .anyMatch(each ->
+                                each.type().equals("cas") && each.outcome().equals("precondition-failed")),
+                detail.services()::toString);
+    }
+
+    @Test
+    void anAssignThatWaitsForAPausedNodeCountsAsARequest() throws IOException {
+        Path file = Files.writeString(folder.resolve("test.yaml"), """
+                question: How many requests meet a pause?
+                workload: kafka
+                node: kafka
+                options: {node-count: 1, concurrency: 400, rate: 150, time-limit: 4, nemesis: pause, nemesis-interval: 2, nemesis-timing: regular}
+                """);
+        Printed.by("run", file.toString(), "--seed", "7", "--no-pack", "--results", results());
+
+        CellRecord cell = onlyRun().cells().get(0);
+        History history = HistoryFile.read(
+                Archive.cellFolder(onlyRun().directory(), cell.id()).resolve("store/history.edn"));
+        // Without the pause, a request takes about a millisecond.
+        List<String> waited = Operation.of(history).stream()
+                .filter(each -> each.invocation().isClient() && each.latencyNanos() > 10_000_000)
+                .map(each -> each.invocation().f())
+                .toList();
+        assertTrue(waited.contains("assign"), waited::toString);
+        assertTrue(Objects.requireNonNull(cell.metric(Metric.FAULT_REQUESTS)) >= waited.size(), cell::toString);
+    }
+
+    private Run onlyRun() throws IOException {
+        try (Stream<Path> runs = Files.list(Path.of(results(), "test"))) {
+            return Archive.read(runs.filter(run -> Files.isDirectory(run.resolve("cells")))
+                    .findFirst()
+                    .orElseThrow());
+        }
     }
 }

@@ -6,6 +6,7 @@ import dev.glomers.bench.picture.Outage;
 import dev.glomers.bench.sim.Packet;
 import dev.glomers.checkers.picture.Scene;
 import dev.glomers.checkers.text.Sentences;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -19,9 +20,6 @@ record BlockedNodes(Scene scene, MessageJournal journal) {
     /** A node that sends nothing for so long, although clients send it requests, is waiting for something. */
     private static final long SILENCE_NANOS = 1_000_000_000;
 
-    /** Messages do not show why a node is silent, so the fix has a condition. It may also wait for a lock, or loop. */
-    private static final String FIX = "if the loop that reads messages waits for this response, wait for it elsewhere";
-
     Optional<Sentences> advice() {
         SortedMap<String, String> waitsFor = waitsFor();
         if (waitsFor.isEmpty() || !journal.isComplete()) {
@@ -29,15 +27,29 @@ record BlockedNodes(Scene scene, MessageJournal journal) {
         }
         for (Map.Entry<String, String> wait : waitsFor.entrySet()) {
             if (wait.getKey().equals(waitsFor.get(wait.getValue()))) {
-                return Optional.of(Sentences.withHint(
-                        "%s and %s have sent nothing since their requests to each other"
-                                .formatted(wait.getKey(), wait.getValue()),
-                        FIX));
+                return Optional.of(
+                        Hint.KEEP_READING.after("%s and %s have sent nothing since their requests to each other"
+                                .formatted(wait.getKey(), wait.getValue())));
             }
         }
         String node = waitsFor.firstKey();
-        return Optional.of(
-                Sentences.withHint(node + " has sent nothing since its request to " + waitsFor.get(node), FIX));
+        return Optional.of(Hint.KEEP_READING.afterIf(
+                !hasOtherObstacle(node), node + " has sent nothing since its request to " + waitsFor.get(node)));
+    }
+
+    /** Whether the node got its last response, and has read others before. It may then wait for a lock, or loop. */
+    private boolean hasOtherObstacle(String node) {
+        Message last = journal.messages().stream()
+                .filter(message -> message.src().equals(node))
+                .reduce((earlier, later) -> later)
+                .orElseThrow();
+        List<AnsweredRequest> calls = TestTraffic.withReplies(
+                        journal.messages(), (caller, callee) -> caller.equals(node) && callee.equals(last.dest()))
+                .stream()
+                .filter(call -> call.response().isReceived())
+                .toList();
+        return calls.stream().anyMatch(call -> call.request().equals(last))
+                && calls.stream().anyMatch(call -> call.response().receivedNanos() < last.sentNanos());
     }
 
     /** Maps each silent node to the receiver of its last request. */

@@ -99,7 +99,7 @@ public record Costs(Scene scene, List<Message> messages) {
                         .map(op -> new MissingValue(null, element, op, Optional.empty()));
     }
 
-    /** {@code There were 9,234 gossip messages for 270 values, though 6,480 would be enough to reach all nodes: ...} */
+    /** {@code There were 9,234 gossip messages for 270 values, though 6,480 would be enough to reach all nodes.} */
     private Optional<String> repetitions(Map.Entry<String, Integer> type, boolean isComplete) {
         long values = scene.history()
                 .clientOps()
@@ -109,8 +109,7 @@ public record Costs(Scene scene, List<Message> messages) {
         String known = Plural.of(values, "value") + ", though " + UnitFormat.count(enough)
                 + " would be enough to reach all nodes";
         String count = (isComplete ? "" : "at least ") + UnitFormat.count(type.getValue());
-        return Optional.of("There were " + count + " " + type.getKey() + " messages for " + known
-                        + ": don't send a node values that it already has.")
+        return Optional.of("There were " + count + " " + type.getKey() + " messages for " + known + ".")
                 .filter(words -> type.getValue() - 1 > FEW_TIMES * enough);
     }
 

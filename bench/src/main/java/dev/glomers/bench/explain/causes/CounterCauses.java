@@ -16,9 +16,6 @@ final class CounterCauses {
     /** Above this, a sum has grown without bounds, and nodes round it or let it overflow. */
     private static final double HUGE = 1e12;
 
-    private static final String MERGE_WITH_MAX =
-            "a message can have older sums, so merge each with max instead of overwriting it";
-
     private final TestTraffic traffic;
     private final AnsweredRequest wrong;
     private final String node;
@@ -80,7 +77,7 @@ final class CounterCauses {
         }
         return Silence.before(traffic, wrong.span())
                 .map(silence -> silence.explain(
-                        "%s read %s, when clients had added %s".formatted(node, shown(wrong), adds.sum())));
+                        traffic, "%s read %s, when clients had added %s".formatted(node, shown(wrong), adds.sum())));
     }
 
     private List<Message> encodedSince(long timeNanos) {
@@ -120,7 +117,7 @@ final class CounterCauses {
                         && !traffic.hasRestarted(owner, 0, event.timeNanos())) {
                     String cause = "%s had acknowledged additions of %s, but went on from the %s that %s had for it"
                             .formatted(owner, had, taken, TestTraffic.nameOf(received));
-                    return taken < had ? Optional.of(Sentences.withHint(cause, MERGE_WITH_MAX)) : Optional.empty();
+                    return taken < had ? Optional.of(Hint.MERGE_WITH_MAX.after(cause)) : Optional.empty();
                 }
             }
         }
@@ -137,15 +134,13 @@ final class CounterCauses {
             }
             String fall = "%s's sum fell from %s to %s".formatted(node, shown(before), shown(after));
             if (traffic.hasRestarted(node, before.answeredNanos(), after.answeredNanos())) {
-                return Optional.of(Sentences.withHint(
-                        fall + " when it restarted", "store each addition durably before acknowledging it"));
+                return Optional.of(Hint.STORE_DURABLY.after(fall + " when it restarted", "each addition"));
             }
             // A node that asks the others for each read gets less while it is cut off.
             if (traffic.betweenNodes().stream().noneMatch(after.span()::hasSent)) {
                 return traffic.arrivals(new Span(node, before.answeredNanos(), after.answeredNanos()))
                         .findFirst()
-                        .map(message -> Sentences.withHint(
-                                fall + " after it had received a " + TestTraffic.typeOf(message), MERGE_WITH_MAX));
+                        .map(message -> Hint.none(fall + " after it had received a " + TestTraffic.typeOf(message)));
             }
         }
         return Optional.empty();
@@ -162,11 +157,10 @@ final class CounterCauses {
         return traffic.arrivals(new Span(node, 0, read.answeredNanos()))
                 .filter(message -> !NestedNumbers.byField(message.body()).isEmpty())
                 .reduce((earlier, later) -> later)
-                .map(message -> Sentences.withHint(
-                        "%s counted too much: after %s it read %s, when all clients together had added %s"
+                .map(message ->
+                        Hint.none("%s counted too much: after %s it read %s, when all clients together had added %s"
                                 .formatted(
-                                        node, TestTraffic.nameOf(message), shown(read), maxSum(read.answeredNanos())),
-                        "send only a node's own additions as its sum, and merge sums with max instead of adding"));
+                                        node, TestTraffic.nameOf(message), shown(read), maxSum(read.answeredNanos()))));
     }
 
     /** Follows the final sum of each other node, if the nodes exchange such sums or nothing at all. */

@@ -1,5 +1,6 @@
 package dev.glomers.bench.explain.causes;
 
+import dev.glomers.bench.picture.MessageJournal.Message;
 import dev.glomers.checkers.text.Sentences;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +17,6 @@ import java.util.stream.Stream;
  * this compares what the nodes acknowledged with what they added to the keys.
  */
 final class CounterInService {
-    private static final String KEEP_PENDING = "keep each addition pending until a cas that contains it has succeeded";
 
     private final KeyValueLog services;
     private final AnsweredRequest wrong;
@@ -102,26 +102,31 @@ final class CounterInService {
             return Optional.of(cas)
                     .filter(any ->
                             cas.timeNanos() <= add.answeredNanos() && cas.intendedIncrease() == Additions.delta(add))
-                    .flatMap(any -> KeyValueLog.ignoredRefusal(addition, List.of(cas)));
+                    .flatMap(any -> services.ignoredRefusal(addition, List.of(cas)));
         }
         KeyAccess last = changes.get(changes.size() - 1);
         if (changes.size() > 1
                 && changes.stream()
                         .allMatch(change -> change.register().equals(last.register())
                                 && change.increase() == Additions.delta(add))) {
-            return Optional.of(Sentences.withHint(
+            Message success = changes.get(0).call.response();
+            boolean hasGivenUp = services.during(add.span()).stream()
+                    .map(access -> access.call.request())
+                    .filter(next ->
+                            next.number() > changes.get(0).call.request().number())
+                    .anyMatch(next -> !success.isReceived() || next.sentNanos() < success.receivedNanos());
+            return Optional.of(Hint.RETRY_ONLY_AFTER_ERROR.afterIf(
+                    hasGivenUp,
                     "%s applied %s to %s %s times: it tried again after a %s that had succeeded"
-                            .formatted(add.node(), addition, last.location(), changes.size(), last.call.type()),
-                    "a request that timed out may have succeeded, so retry only after an error"));
+                            .formatted(add.node(), addition, last.location(), changes.size(), last.call.type())));
         }
         Optional<Sentences> retry = KeyValueLog.outdatedRetry(last, attempts);
         if (retry.isPresent() || changes.size() > 1) {
             return retry;
         }
         String values = KeyValueLog.shown(last.current()) + " to " + KeyValueLog.shown(last.value());
-        Sentences wrongValue = Sentences.withHint(
-                "For %s, %s changed %s from %s".formatted(addition, add.node(), last.location(), values),
-                "the new value must be the key's current value plus the request's delta");
+        Sentences wrongValue =
+                Hint.none("For %s, %s changed %s from %s".formatted(addition, add.node(), last.location(), values));
         return KeyValueLog.lostUpdate(last)
                 .or(() -> Optional.of(wrongValue).filter(any -> writesOnlyForRequests(add.node())));
     }
@@ -155,10 +160,9 @@ final class CounterInService {
             long dropped =
                     ofNode.stream().mapToLong(KeyAccess::intendedIncrease).sum();
             if (missing != 0 && missing == dropped) {
-                return Optional.of(Sentences.withHint(
+                return Optional.of(Hint.KEEP_PENDING.after(
                         "%s never stored additions of %s after its cas of %s with them had failed"
-                                .formatted(cas.node(), cas.intendedIncrease(), cas.location()),
-                        KEEP_PENDING));
+                                .formatted(cas.node(), cas.intendedIncrease(), cas.location())));
             }
         }
         return Optional.empty();
@@ -184,11 +188,7 @@ final class CounterInService {
         return nodes.stream()
                 .filter(this::isMiscounted)
                 .findFirst()
-                .map(node -> Sentences.withHint(
-                        "%s acknowledged additions of %s in all, but added %s to the sum in %s"
-                                .formatted(node, adds.of(node).sum(), storedBy(node), service),
-                        storedBy(node) < adds.of(node).sum()
-                                ? KEEP_PENDING
-                                : "check that an addition is not stored again after a cas with it has succeeded"));
+                .map(node -> Hint.none("%s acknowledged additions of %s in all, but added %s to the sum in %s"
+                        .formatted(node, adds.of(node).sum(), storedBy(node), service)));
     }
 }

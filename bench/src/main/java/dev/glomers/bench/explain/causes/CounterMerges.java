@@ -20,8 +20,6 @@ import tools.jackson.databind.JsonNode;
 /** Finds the rule by which a node merges messages into its counter, and the addition that this has lost or repeated. */
 record CounterMerges(TestTraffic traffic, String node, Additions adds, CounterReplay replay, boolean mayBeTooHigh) {
     private static final int MAX_FIELDS = 8;
-    private static final String SUM_PER_NODE =
-            "keep a sum for each node, merge each with max, and add them up for a read";
 
     Optional<Sentences> find() {
         return replay.fields().stream()
@@ -77,22 +75,21 @@ record CounterMerges(TestTraffic traffic, String node, Additions adds, CounterRe
                     .orElse(ignored);
             if (!first.content().equals(ignored.content())) {
                 String shared = "\"%s\", %s".formatted(TestTraffic.shown(name), TestTraffic.shown(id));
-                return Optional.of(Sentences.withHint(
+                return Optional.of(Hint.IDENTIFY_BY_ORIGIN.after(
                         "%s did not count a %s from %s, whose %s, was also that of an earlier one from %s"
                                 .formatted(
                                         node,
                                         TestTraffic.typeOf(ignored.message()),
                                         ignored.src(),
                                         shared,
-                                        first.src()),
-                        "recognize a repeated addition by its first node together with a counter of that node"));
+                                        first.src())));
             }
         }
         return Optional.empty();
     }
 
     private Optional<Sentences> merges(String how) {
-        return Optional.of(Sentences.withHint(node + "'s reads show that it " + how, SUM_PER_NODE));
+        return Optional.of(Hint.SUM_PER_NODE.after(node + "'s reads show that it " + how));
     }
 
     private static List<Input> firstOfEach(List<Input> inputs, Function<Input, String> identity) {
@@ -134,8 +131,7 @@ record CounterMerges(TestTraffic traffic, String node, Additions adds, CounterRe
                         .toList();
                 String excess = "it added %s from %s messages, when %s's clients had added %s"
                         .formatted(received.get(input.src()), TestTraffic.nameOf(input.message()), input.src(), added);
-                Sentences inSum =
-                        Sentences.withHint(node + " counted additions more than once: " + excess, SUM_PER_NODE);
+                Sentences inSum = Hint.SUM_PER_NODE.after(node + " counted additions more than once: " + excess);
                 List<Message> lastTwo = copies.subList(Math.max(0, copies.size() - 2), copies.size());
                 return trail(input, field, lastTwo).repeatedAt(node).or(() -> Optional.of(inSum));
             }
@@ -183,8 +179,13 @@ record CounterMerges(TestTraffic traffic, String node, Additions adds, CounterRe
                     .flatMap(trail -> trail.lastLoss(node::equals).map(trail::neverArrived).stream())
                     .findFirst();
             if (arrived != added && cause.isPresent()) {
-                return cause.map(loss -> new Sentences(
-                        loss.cause(), loss.fix() + ", and let " + node + " count it only once", "", loss.isGuess()));
+                return cause.map(loss -> loss.fix().isEmpty()
+                        ? loss
+                        : new Sentences(
+                                loss.cause(),
+                                loss.fix() + ", and let " + node + " count it only once",
+                                "",
+                                loss.isGuess()));
             }
             long losses =
                     sent.stream().filter(input -> !input.message().isReceived()).count();
@@ -195,10 +196,9 @@ record CounterMerges(TestTraffic traffic, String node, Additions adds, CounterRe
                 String shortfall = "%s acknowledged additions of %s in all, but only %s reached %s"
                         .formatted(src, added, arrived, node);
                 return Silence.find(traffic, src, node, 0, Long.MAX_VALUE)
-                        .map(silence -> silence.explain(shortfall))
-                        .or(() -> Optional.of(Sentences.withHint(
-                                shortfall + ": " + losses + " of its messages with them were lost",
-                                "send each addition again until it is acknowledged, and count it only once")));
+                        .map(silence -> silence.explain(traffic, shortfall))
+                        .or(() -> Optional.of(
+                                Hint.none(shortfall + ": " + losses + " of its messages with them were lost")));
             }
         }
         return Optional.empty();

@@ -82,9 +82,8 @@ record FailedRequests(TestTraffic traffic) {
                 .filter(message -> span.hasSent(message) && !message.isReceived())
                 .findFirst()
                 .filter(lost -> isAwaited(lost, function))
-                .map(lost -> Sentences.withHint(
-                        "%s, after its %s to %s was lost".formatted(failure, TestTraffic.typeOf(lost), lost.dest()),
-                        "to stay available when messages are lost, answer without waiting for another node"));
+                .map(lost -> Hint.DO_NOT_WAIT.after(
+                        "%s, after its %s to %s was lost".formatted(failure, TestTraffic.typeOf(lost), lost.dest())));
     }
 
     /** Whether requests for which the node sent such a message succeeded only after it had heard from a node. */
@@ -132,16 +131,21 @@ record FailedRequests(TestTraffic traffic) {
             return Optional.empty();
         }
         KeyAccess last = attempts.get(attempts.size() - 1);
-        String hint = "";
-        if (has(last.call, ErrorCode.KEY_DOES_NOT_EXIST)) {
-            hint = "a cas needs the key to exist, so create it first";
-        } else if (last.expected().equals(attempts.get(0).expected())) {
-            hint = "it still expected the same value at the end, so read the key again before each retry";
-        }
-        return Optional.of(Sentences.withHint(
+        String cause =
                 "%s tried a cas of %s at least %s times during one %s request, and the last one still failed with %s"
-                        .formatted(span.node(), last.location(), attempts.size(), function, error(last.call)),
-                hint));
+                        .formatted(span.node(), last.location(), attempts.size(), function, error(last.call));
+        if (has(last.call, ErrorCode.KEY_DOES_NOT_EXIST)) {
+            return Optional.of(Hint.CREATE_KEY.after(cause));
+        }
+        // Other requests of the node may read the key now and then.
+        boolean isUnchanged = attempts.stream()
+                        .filter(cas -> cas.expected().equals(last.expected()))
+                        .count()
+                >= MIN_RETRIES;
+        long reads = traffic.services().during(span).stream()
+                .filter(access -> access.isRead() && access.register().equals(last.register()))
+                .count();
+        return Optional.of(Hint.READ_AGAIN.afterIf(isUnchanged && 2 * reads < attempts.size(), cause));
     }
 
     private Optional<Sentences> afterServiceError(String failure, Span span) {
@@ -153,12 +157,12 @@ record FailedRequests(TestTraffic traffic) {
                 .map(access -> afterError(failure, access));
     }
 
-    private static Sentences afterError(String failure, KeyAccess access) {
+    private Sentences afterError(String failure, KeyAccess access) {
         String cause = "%s, after its %s of %s had failed with %s"
                 .formatted(failure, TestTraffic.shown(access.call.type()), access.location(), error(access.call));
-        String create = "treat a key that does not exist as empty, and give a cas create_if_not_exists";
-        String retry = access.isCas() ? "when a cas fails, read again and retry, instead of failing the request" : "";
-        return Sentences.withHint(cause, has(access.call, ErrorCode.KEY_DOES_NOT_EXIST) ? create : retry);
+        return has(access.call, ErrorCode.KEY_DOES_NOT_EXIST)
+                ? Hint.CREATE_KEY.after(cause)
+                : Hint.RETRY_CAS.afterIf(access.isCas() && traffic.habits().neverRetriesCas(), cause);
     }
 
     private static boolean has(AnsweredRequest call, ErrorCode code) {
@@ -167,9 +171,7 @@ record FailedRequests(TestTraffic traffic) {
 
     private Optional<Sentences> ofTransaction(String failure, AnsweredRequest call) {
         if (has(call, ErrorCode.TXN_CONFLICT)) {
-            return Optional.of(Sentences.withHint(
-                    failure + ", but an aborted transaction counts as unavailable",
-                    "wait or retry within the node, instead of aborting"));
+            return Optional.of(Hint.none(failure + ", but an aborted transaction counts as unavailable"));
         }
         if (!has(call, ErrorCode.KEY_DOES_NOT_EXIST)) {
             return Optional.empty();
@@ -178,12 +180,14 @@ record FailedRequests(TestTraffic traffic) {
         traffic.acknowledged("txn").stream()
                 .filter(other -> other.answeredNanos() < call.answeredNanos())
                 .forEach(other -> keys(other, false).forEach(written::add));
+        boolean hasReturnedNull = ObservedStep.in(traffic.scene().history())
+                .anyMatch(step -> step.txn().type() == OpType.OK && step.isRead() && step.value() == null);
         return keys(call, true)
                 .filter(key -> !written.contains(key))
                 .findFirst()
-                .map(key -> Sentences.withHint(
-                        failure + ". It reads key " + key + ", to which no transaction had committed a write",
-                        "a read of a key without a value must succeed, and return null"));
+                .map(key -> Hint.NULL_FOR_MISSING_KEY.afterIf(
+                        !hasReturnedNull,
+                        failure + ". It reads key " + key + ", to which no transaction had committed a write"));
     }
 
     private static Stream<JsonNode> keys(AnsweredRequest call, boolean areRead) {

@@ -19,7 +19,8 @@ record IdCauses(TestTraffic traffic, AnsweredRequest first, AnsweredRequest seco
     /** How far a node's reading of its clock may be from the time of its response. */
     private static final double CLOCK_SLACK_NANOS = 3e6;
 
-    private static final String COUNT = "make each id from the node's own id and a counter";
+    /** Longer random ids have too many bits to collide within a test. */
+    private static final int MAX_RANDOM_LENGTH = 12;
 
     static Optional<Sentences> find(TestTraffic traffic) {
         Map<JsonNode, AnsweredRequest> given = new LinkedHashMap<>();
@@ -40,12 +41,15 @@ record IdCauses(TestTraffic traffic, AnsweredRequest first, AnsweredRequest seco
         return first.node().equals(second.node());
     }
 
-    private Optional<Sentences> because(String fact, String hint) {
+    private Optional<Sentences> because(String fact, Hint hint, Object... details) {
+        return Optional.of(hint.after(duplicate() + fact, details));
+    }
+
+    private String duplicate() {
         String id = TestTraffic.shown(id(first));
-        String who = isOneNode()
+        return isOneNode()
                 ? "%s gave out %s twice".formatted(first.node(), id)
                 : "%s and %s both gave out %s".formatted(first.node(), second.node(), id);
-        return Optional.of(Sentences.withHint(who + fact, hint));
     }
 
     private Optional<Sentences> explain() {
@@ -53,9 +57,7 @@ record IdCauses(TestTraffic traffic, AnsweredRequest first, AnsweredRequest seco
             return fromService();
         }
         if (isOneNode() && traffic.hasRestarted(first.node(), first.answeredNanos(), second.answeredNanos())) {
-            return because(
-                    ", before and after a restart",
-                    "store the counter durably, or add something to each id that differs at each start");
+            return because(", before and after a restart", Hint.STORE_DURABLY, "the counter");
         }
         List<AnsweredRequest> calls = traffic.acknowledged("generate", second.node());
         if (calls.size() < MIN_IDS || !traffic.betweenNodes().isEmpty()) {
@@ -65,15 +67,13 @@ record IdCauses(TestTraffic traffic, AnsweredRequest first, AnsweredRequest seco
                         .map(call -> id(call).isIntegralNumber() ? id(call).bigIntegerValue() : "")
                         .toList())
                 .isPresent()) {
-            return because(
-                    ". The ids are above 2^53, and look rounded to floating-point numbers",
-                    "if the ids differ before they are rounded, compute them exactly and send strings");
+            return because(". The ids are above 2^53, and look rounded to floating-point numbers", Hint.AVOID_ROUNDING);
         }
         if (followsClock(calls)) {
             return because(
                     ", " + Seconds.gap(second.answeredNanos() - first.answeredNanos())
                             + " apart. The ids follow the clock",
-                    "several requests fit into one tick, so " + COUNT);
+                    Hint.COUNT_INSTEAD_OF_CLOCK);
         }
         return (isOneNode() ? withinNode(calls) : betweenNodes(calls)).or(() -> scattered(calls));
     }
@@ -95,8 +95,7 @@ record IdCauses(TestTraffic traffic, AnsweredRequest first, AnsweredRequest seco
     private Optional<Sentences> withinNode(List<AnsweredRequest> calls) {
         if (!first.caller().equals(second.caller()) && repeatMessageIds(calls)) {
             return because(
-                    ", to two clients. Each id contains the msg_id of its request",
-                    "each client counts its own msg_id, so " + COUNT);
+                    ", to two clients. Each id contains the msg_id of its request", Hint.COUNT_INSTEAD_OF_MSG_ID);
         }
         List<JsonNode> ids = calls.stream().map(IdCauses::id).toList();
         int start = calls.indexOf(first);
@@ -104,17 +103,14 @@ record IdCauses(TestTraffic traffic, AnsweredRequest first, AnsweredRequest seco
         if (ids.size() - start - period >= MIN_IDS
                 && ids.subList(start, ids.size() - period).equals(ids.subList(start + period, ids.size()))) {
             return period == 1
-                    ? because(
-                            ", and no other id from then on" + traffic.recordedPart(),
-                            "check that the counter is kept, and grows with each request")
-                    : because(
-                            ". Its ids start over after every " + period + " requests",
-                            "use a counter that does not wrap around");
+                    ? Optional.of(Hint.none(duplicate() + ", and no other id from then on" + traffic.recordedPart()))
+                    : because(". Its ids start over after every " + period + " requests", Hint.DO_NOT_WRAP);
         }
-        if (first.span().overlaps(second.span())) {
+        if (Span.touchIfEqual(calls, IdCauses::id)) {
             return because(
                     ", to two requests that it served at the same time",
-                    "increment and read the counter in one step, under a lock");
+                    Hint.ONE_STEP,
+                    "increment and read the counter");
         }
         return Optional.empty();
     }
@@ -137,26 +133,19 @@ record IdCauses(TestTraffic traffic, AnsweredRequest first, AnsweredRequest seco
                     ? because(
                             ". Each node counts by itself, from %s and from %s, and their ranges overlap"
                                     .formatted(TestTraffic.shown(others.get(0)), TestTraffic.shown(own.get(0))),
-                            "keep the node's id and the counter apart in the id, as in \"n1-17\"")
+                            Hint.SEPARATE_RANGES)
                     : Optional.empty();
         }
-        String hint = "put the node's own id into each id";
-        if (!counts) {
-            hint += ". Random generators with the same seed repeat each other";
-        } else if (!id(first).toString().matches("\"?[0-9]+\"?")) {
-            hint += ", and read it only after init has arrived";
-        }
-        return because(". They give out the same sequence, in which nothing tells the nodes apart", hint);
+        return because(". They give out the same sequence, in which nothing tells the nodes apart", Hint.ADD_NODE_ID);
     }
 
     private Optional<Sentences> scattered(List<AnsweredRequest> calls) {
         double rises = shareOfRises(calls);
         boolean repeatsAtOnce = calls.indexOf(second) > 0
                 && calls.get(calls.indexOf(second) - 1).equals(first);
-        return rises > 0.3 && rises < 0.7 && !repeatsAtOnce
-                ? because(
-                        ". The ids come in no order, as random ones do",
-                        "short random ids collide. Use 128 random bits, or the node's id and a counter")
+        boolean isShort = id(first).asString("").length() <= MAX_RANDOM_LENGTH;
+        return isShort && rises > 0.3 && rises < 0.7 && !repeatsAtOnce
+                ? because(". The ids come in no order, as random ones do", Hint.MORE_RANDOM_BITS)
                 : Optional.empty();
     }
 

@@ -47,9 +47,7 @@ record JoinedRequests(TestTraffic traffic) {
         if (unanswered < 2 || StrictMath.pow((double) close / requests, unanswered) > MAX_CHANCE) {
             return Optional.empty();
         }
-        return Optional.of(Sentences.withHint(
-                "Each of the " + unanswered
-                        + " requests without a response reached its node right behind another message",
-                "one read of stdin can return several lines, so handle each of them before you wait for more input"));
+        return Optional.of(Hint.HANDLE_EACH_LINE.after("Each of the " + unanswered
+                + " requests without a response reached its node right behind another message"));
     }
 }

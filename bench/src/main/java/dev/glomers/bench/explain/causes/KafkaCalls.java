@@ -15,6 +15,11 @@ import tools.jackson.databind.JsonNode;
 
 /** What the nodes have answered to sends and polls. Unlike the history, this has the offsets that polls asked for. */
 final class KafkaCalls {
+    private static final int MAX_SAMPLED = 200;
+
+    /** Some messages arrive during a send by chance. */
+    private static final double MIN_SHARE = 0.8;
+
     final List<Send> sends = new ArrayList<>();
     final List<Poll> polls = new ArrayList<>();
 
@@ -111,6 +116,15 @@ final class KafkaCalls {
                 .forEach(op -> sent.add(Edn.at(op.value(), 0, 1) + " " + Edn.at(op.value(), 0, 2)));
         return polls.stream()
                 .anyMatch(poll -> poll.messages.stream().anyMatch(message -> !sent.contains(poll.key + " " + message)));
+    }
+
+    /** Whether the nodes assign offsets without waiting for another node or a service. */
+    boolean areAssignedAlone(TestTraffic traffic) {
+        List<Send> sample = sends.stream().limit(MAX_SAMPLED).toList();
+        return sample.stream()
+                        .filter(send -> traffic.wasAlone(send.call.span()))
+                        .count()
+                >= MIN_SHARE * sample.size();
     }
 
     List<Send> sendsTo(String key) {

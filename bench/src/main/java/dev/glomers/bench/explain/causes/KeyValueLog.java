@@ -20,7 +20,10 @@ final class KeyValueLog {
     private final List<KeyAccess> all = new ArrayList<>();
     private final NavigableMap<Long, List<KeyAccess>> bySendTime = new TreeMap<>();
 
-    KeyValueLog(List<AnsweredRequest> calls) {
+    private final NodeHabits habits;
+
+    KeyValueLog(List<AnsweredRequest> calls, NodeHabits habits) {
+        this.habits = habits;
         Map<String, KeyAccess> changes = new LinkedHashMap<>();
         Map<String, NavigableMap<Long, KeyAccess>> reads = new LinkedHashMap<>();
         for (AnsweredRequest call : calls) {
@@ -74,19 +77,15 @@ final class KeyValueLog {
         if (last != null && last.timeNanos() >= stored.timeNanos()) {
             return Optional.of(last).filter(KeyAccess::isStaleRead).map(KeyValueLog::staleRead);
         }
-        return Optional.of(Sentences.withHint(
-                "%s stored %s in %s, but %s answered without reading that key%s"
-                        .formatted(
-                                stored.node(), value, stored.location(), reader.node(), last == null ? "" : " again"),
-                "read what the other nodes have stored, instead of answering from the node's own copy"));
+        return Optional.of(Hint.READ_SHARED.after("%s stored %s in %s, but %s answered without reading that key%s"
+                .formatted(stored.node(), value, stored.location(), reader.node(), last == null ? "" : " again")));
     }
 
     static Sentences staleRead(KeyAccess read) {
         String key = TestTraffic.shown(read.call.key());
         String cause = "%s gave %s an old value of key %s, %s instead of %s, which its consistency model allows"
                 .formatted(read.service(), read.node(), key, shown(read.value()), shown(read.current()));
-        String remedy = read.service().equals("seq-kv") ? "write a new value to any key before it" : "use lin-kv";
-        return Sentences.withHint(cause, "if this read must be current, " + remedy);
+        return (read.service().equals("seq-kv") ? Hint.WRITE_BEFORE_READ : Hint.USE_LIN_KV).after(cause);
     }
 
     /** Explains a change that has undone another one. Empty if its node knew the value that it replaced. */
@@ -99,16 +98,14 @@ final class KeyValueLog {
                     .formatted(change.node(), change.location(), shown(change.expected()), shown(change.current()));
             return change.expected().equals(change.current())
                     ? Optional.empty()
-                    : Optional.of(Sentences.withHint(cause, "use lin-kv, whose cas sees every earlier write"));
+                    : Optional.of(Hint.USE_LIN_KV.after(cause));
         }
         KeyAccess replaced = change.lastChange.get();
         String other = replaced.node().equals(change.node()) ? "another of its requests" : replaced.node();
         String cause = "%s's write to %s replaced what %s had written there"
                 .formatted(change.node(), change.location(), other);
         if (change.lastRead.isEmpty()) {
-            return Optional.of(Sentences.withHint(
-                    cause + ", without reading it",
-                    "read the key and change it with cas, or give each writer a key of its own"));
+            return Optional.of(Hint.USE_CAS.after(cause + ", without reading it"));
         }
         KeyAccess read = change.lastRead.get();
         if (read.value().equals(replaced.value())) {
@@ -116,20 +113,18 @@ final class KeyValueLog {
         }
         String when =
                 read.timeNanos() < replaced.timeNanos() ? " since %s read it" : ", after %s had read an older value";
-        return Optional.of(Sentences.withHint(
-                cause + when.formatted(change.node()),
-                "if the new value depends on that read, use cas instead of write, and read again if it fails"));
+        return Optional.of(Hint.USE_CAS.after(cause + when.formatted(change.node())));
     }
 
     /** Explains a value that a node acknowledged, although none of these attempts had stored it. */
-    static Optional<Sentences> ignoredRefusal(String value, List<KeyAccess> attempts) {
+    Optional<Sentences> ignoredRefusal(String value, List<KeyAccess> attempts) {
         return attempts.stream()
                 .filter(KeyAccess::isRefusedCas)
                 .findFirst()
-                .map(cas -> Sentences.withHint(
+                .map(cas -> Hint.RETRY_CAS.afterIf(
+                        habits.neverRetriesCas(),
                         "%s acknowledged %s although its cas of %s had failed with error %s"
-                                .formatted(cas.node(), value, cas.location(), cas.call.errorCode()),
-                        "when a cas fails, read again and retry, and answer only after one has succeeded"));
+                                .formatted(cas.node(), value, cas.location(), cas.call.errorCode())));
     }
 
     /** Explains a cas that succeeded with the same new value as one that the node had tried before. */
@@ -140,10 +135,9 @@ final class KeyValueLog {
                 .filter(first ->
                         first.value().equals(cas.value()) && !first.expected().equals(cas.expected()))
                 .findFirst()
-                .map(first -> Sentences.withHint(
+                .map(first -> Hint.RECOMPUTE.after(
                         "%s retried a failed cas of %s with a new \"from\", %s, but with the old \"to\", %s"
-                                .formatted(cas.node(), cas.location(), shown(cas.expected()), shown(cas.value())),
-                        "compute the new value again after each read"));
+                                .formatted(cas.node(), cas.location(), shown(cas.expected()), shown(cas.value()))));
     }
 
     /**
@@ -173,8 +167,7 @@ final class KeyValueLog {
             if (refused.isRefusedCas() && wasTaken) {
                 String cause = "Two clients got %s: %s gave it out although its cas of %s had failed"
                         .formatted(number, refused.node(), refused.location());
-                return Optional.of(Sentences.withHint(
-                        cause, "retry a failed cas, and answer with the number of the attempt that succeeded"));
+                return Optional.of(Hint.RETRY_CAS.afterIf(habits.neverRetriesCas(), cause));
             }
         }
         return Optional.empty();

@@ -28,8 +28,6 @@ final class LuckyIds {
             new Notation(16, Pattern.compile("\\p{XDigit}{1,15}")),
             new Notation(36, Pattern.compile("\\p{Alnum}{1,12}")));
 
-    private static final String HINT = "make each id from the node's own id and a counter, or from 128 random bits";
-
     private final List<Id> ids;
 
     private record Notation(int radix, Pattern digits) {}
@@ -57,18 +55,16 @@ final class LuckyIds {
             return Optional.empty();
         }
         if (TICK_NANOS.stream().anyMatch(this::followClock)) {
-            return Optional.of(Sentences.withHint(
-                    "The ids are readings of a clock, so two nodes that read the same time give out the same id",
-                    HINT));
+            return Optional.of(Hint.COUNT_INSTEAD_OF_CLOCK.after(
+                    "The ids are readings of a clock, so two nodes that read the same time give out the same id"));
         }
         int bits = ids.stream()
                 .mapToInt(id -> BigInteger.valueOf(id.number).bitLength())
                 .max()
                 .orElseThrow();
         return bits <= MAX_RANDOM_BITS && areScattered()
-                ? Optional.of(Sentences.withHint(
-                        "The ids look like random numbers of only " + bits + " bits, which collide in a longer test",
-                        HINT))
+                ? Optional.of(Hint.MORE_RANDOM_BITS.after(
+                        "The ids look like random numbers of only " + bits + " bits, which collide in a longer test"))
                 : Optional.empty();
     }
 

@@ -13,12 +13,6 @@ import tools.jackson.databind.JsonNode;
 
 /** Explains offsets of a log that contradict each other. They also make messages seem lost, so they are looked for first. */
 record OffsetCauses(TestTraffic traffic, KafkaCalls log) {
-    static final String ONE_SOURCE = "let one node assign all offsets of a key, or claim each with a cas in lin-kv";
-
-    private static final String SAME_OFFSET = "send must return the same offset under which poll returns the message";
-    private static final int MAX_SAMPLED = 200;
-    /** Some messages arrive during a send by chance. */
-    private static final double MIN_SHARE = 0.8;
 
     Optional<Sentences> find() {
         Map<String, Send> byOffset = new TreeMap<>();
@@ -46,34 +40,28 @@ record OffsetCauses(TestTraffic traffic, KafkaCalls log) {
         if (!first.node().equals(second.node())) {
             String cause =
                     "%s and %s both gave out %s, for %s".formatted(first.node(), second.node(), offset, messages);
-            List<Send> sample = log.sends.stream().limit(MAX_SAMPLED).toList();
-            long alone = sample.stream()
-                    .filter(send -> traffic.wasAlone(send.call().span()))
-                    .count();
-            if (alone >= MIN_SHARE * sample.size()) {
-                return Sentences.withHint(
-                        cause + ". Each node assigns offsets without waiting for another node or a service",
-                        ONE_SOURCE);
-            }
-            String sameNode = "let one node assign the offsets of a key, and check that all nodes choose the same one";
-            return Sentences.withHint(cause, traffic.usesServices() ? ONE_SOURCE : sameNode);
+            return log.areAssignedAlone(traffic)
+                    ? Hint.ONE_SOURCE.after(
+                            cause + ". Each node assigns offsets without waiting for another node or a service")
+                    : Hint.none(cause);
         }
         String cause = "%s gave %s to both %s".formatted(first.node(), offset, messages);
         if (traffic.hasRestarted(first.node(), one.toNanos(), other.toNanos())) {
-            return Sentences.withHint(
-                    cause + ", before and after a restart", "store a message durably before acknowledging it");
+            return Hint.STORE_DURABLY.after(cause + ", before and after a restart", "each message");
         }
-        if (one.overlaps(other)) {
-            return Sentences.withHint(
+        if (one.touches(other)) {
+            boolean isRace = !traffic.usesServices()
+                    && Span.touchIfEqual(
+                            traffic.acknowledged("send", first.node()),
+                            call -> call.key() + " " + call.answer().path("offset"));
+            return Hint.ONE_STEP.afterIf(
+                    isRace,
                     cause + ", whose sends it served at the same time",
-                    "choose the offset and append the message in one step, under a lock");
+                    "choose the offset and append the message");
         }
-        return log.committedBefore(first.key(), second.call()).size()
-                        > log.committedBefore(first.key(), first.call()).size()
-                ? Sentences.withHint(
-                        cause + ", with a commit_offsets between them",
-                        "check that a commit neither shortens the log nor changes its next offset")
-                : Sentences.withHint(cause, "check that each send advances the next offset of its key");
+        boolean hasCommit = log.committedBefore(first.key(), second.call()).size()
+                > log.committedBefore(first.key(), first.call()).size();
+        return Hint.none(hasCommit ? cause + ", with a commit_offsets between them" : cause);
     }
 
     /** Whether an access makes a counter or a list reach the offset of a send. Offsets may begin at 0 or at 1. */
@@ -108,37 +96,15 @@ record OffsetCauses(TestTraffic traffic, KafkaCalls log) {
                 log.polls.stream().filter(each -> !each.offsets().isEmpty()).toList();
         if (poll.from() > offset
                 && filled.stream().map(each -> each.offsets().get(0)).distinct().count() == 1) {
-            return Sentences.withHint(
-                    cause,
-                    "every poll numbers its messages from " + poll.offsets().get(0)
-                            + ". Return their offsets in the whole log");
+            return Hint.NUMBER_IN_WHOLE_LOG.after(cause, poll.offsets().get(0));
         }
 
         if (filled.stream()
                 .anyMatch(each ->
                         each.key().equals(send.key()) && Collections.frequency(each.messages(), send.message()) > 1)) {
-            return twice(send, offset)
-                    .orElse(Sentences.withHint(
-                            cause + ", and a poll has it twice",
-                            "check that each send is appended once, and only to the log of its key"));
+            return twice(send, offset).orElse(Hint.none(cause + ", and a poll has it twice"));
         }
-        if (filled.stream()
-                .allMatch(each -> log.sendOf(each.key(), each.messages().get(0))
-                        .filter(first -> first.offset() == each.offsets().get(0))
-                        .isEmpty())) {
-            return Sentences.withHint(cause, SAME_OFFSET);
-        }
-        if (send.node().equals(poll.node()) || traffic.betweenNodes().isEmpty()) {
-            boolean wasRight = filled.stream()
-                    .anyMatch(each -> each.has(send)
-                            && each.from() == poll.from()
-                            && each.offsets().indexOf(send.offset())
-                                    == each.messages().indexOf(send.message()));
-            String keepOffset = "a message must keep its offset, so do not remove or insert entries before it";
-            return Sentences.withHint(cause, wasRight ? keepOffset : SAME_OFFSET);
-        }
-        return Sentences.withHint(
-                cause, "store a copy at the offset that its send got, in whichever order the copies arrive");
+        return Hint.none(cause);
     }
 
     private Optional<Sentences> twice(Send send, long otherOffset) {
@@ -154,10 +120,8 @@ record OffsetCauses(TestTraffic traffic, KafkaCalls log) {
         List<Long> offsets = poll.offsets();
         for (int i = 1; i < offsets.size(); i++) {
             if (offsets.get(i) <= offsets.get(i - 1)) {
-                return Optional.of(Sentences.withHint(
-                        "%s out of order: offset %s follows offset %s"
-                                .formatted(poll.name(), offsets.get(i), offsets.get(i - 1)),
-                        "return each offset once, sorted as numbers, and not as strings or in order of arrival"));
+                return Optional.of(Hint.none("%s out of order: offset %s follows offset %s"
+                        .formatted(poll.name(), offsets.get(i), offsets.get(i - 1))));
             }
         }
         return offsets.stream()

@@ -59,16 +59,12 @@ final class Overlay {
                                 : "In the topology that the nodes chose",
                         hops,
                         Seconds.gap(nanos));
-        String hint = "connect the nodes in fewer hops, as in a star or a flat tree";
-        if (isSuggested()) {
-            hint = "a node may ignore the topology and choose its own neighbours, as in a star"
-                    + flatterHops()
-                            .map(fewer ->
-                                    ". Or test with --topology %s, which has %s hops".formatted(FLAT.label(), fewer))
-                            .orElse("");
-        }
-        return Optional.of(new Cost(
-                Cost.Subject.DISTANCE, Sentences.withHint(cause, hint).text(), TimeUnit.NANOSECONDS.toMillis(nanos)));
+        String otherTopology = flatterHops()
+                .map(fewer -> ". Or test with --topology %s, which has %s hops".formatted(FLAT.label(), fewer))
+                .orElse("");
+        Sentences advice =
+                isSuggested() ? Hint.CHOOSE_NEIGHBOURS.after(cause, otherTopology) : Hint.FEWER_HOPS.after(cause);
+        return Optional.of(new Cost(Cost.Subject.DISTANCE, advice.text(), TimeUnit.NANOSECONDS.toMillis(nanos)));
     }
 
     /** The words that follow a number of hops, if a flatter topology would save some. */

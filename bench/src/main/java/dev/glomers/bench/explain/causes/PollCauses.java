@@ -21,9 +21,6 @@ record PollCauses(TestTraffic traffic, KafkaCalls log) {
 
     private static final int MIN_SHUFFLED = 6;
 
-    private static final String STOP_AT_GAP =
-            "end a poll at the first missing offset, since its message may still be on its way";
-
     /** @param unseen messages that no poll has ever returned */
     Optional<Sentences> find(List<MissingValue> unseen) {
         for (Poll poll : log.polls) {
@@ -47,12 +44,10 @@ record PollCauses(TestTraffic traffic, KafkaCalls log) {
         return log.polls.stream()
                 .filter(PollCauses::isInOrderOfKeys)
                 .findFirst()
-                .map(
-                        poll -> Sentences.withHint(
-                                "%s with the offsets %s. Maelstrom gives them this order as the keys of a JSON object"
-                                        .formatted(poll.name(), TestTraffic.shown(poll.offsets())),
-                                "an object of more than " + ClojureOrder.MAX_ORDERED_KEYS
-                                        + " keys arrives in another order than it was sent, so sort its keys, or use an array"));
+                .map(poll -> Hint.SORT_KEYS.after(
+                        "%s with the offsets %s. Maelstrom gives them this order as the keys of a JSON object"
+                                .formatted(poll.name(), TestTraffic.shown(poll.offsets())),
+                        ClojureOrder.MAX_ORDERED_KEYS));
     }
 
     /** A few offsets can be in that order by chance. */
@@ -90,13 +85,13 @@ record PollCauses(TestTraffic traffic, KafkaCalls log) {
         if (send.call().span().fromNanos() > poll.call().answeredNanos()) {
             String cause = "%s gave %s the offset %s, after %s's poll had already returned offset %s"
                     .formatted(send.node(), send.name(), send.offset(), poll.node(), Collections.max(poll.offsets()));
-            return Optional.of(Sentences.withHint(cause, OffsetCauses.ONE_SOURCE));
+            return Optional.of(
+                    Hint.ONE_SOURCE.afterIf(!send.node().equals(poll.node()) && log.areAssignedAlone(traffic), cause));
         }
         if (neverReturnRequestedOffset() && poll.from() == send.offset() && poll.skips(send)) {
-            return Optional.of(Sentences.withHint(
+            return Optional.of(Hint.INCLUDE_OFFSET.after(
                     "%s without the message at that offset. No poll%s returned the offset that it asked for"
-                            .formatted(poll.name(), traffic.recordedPart()),
-                    "a poll includes the requested offset, so compare with >= instead of >"));
+                            .formatted(poll.name(), traffic.recordedPart())));
         }
         List<KeyAccess> attempts = attemptsToStore(send);
         if (!attempts.isEmpty()) {
@@ -139,7 +134,7 @@ record PollCauses(TestTraffic traffic, KafkaCalls log) {
         KeyAccess stored =
                 attempts.stream().filter(KeyAccess::isChange).findFirst().orElse(null);
         if (stored == null) {
-            return KeyValueLog.ignoredRefusal(send.name(), attempts);
+            return traffic.services().ignoredRefusal(send.name(), attempts);
         }
         Span reader = poll.call().span();
         Optional<KeyAccess> overwrite = traffic.services().all().stream()
@@ -156,7 +151,7 @@ record PollCauses(TestTraffic traffic, KafkaCalls log) {
             String cause = "%s's poll of key %s skipped offset %s".formatted(poll.node(), poll.key(), send.offset())
                     + ", whose message %s had not yet written to %s when the poll began"
                             .formatted(stored.node(), stored.service());
-            return Optional.of(Sentences.withHint(cause, STOP_AT_GAP)).filter(any -> poll.skips(send));
+            return Optional.of(Hint.STOP_AT_GAP.after(cause)).filter(any -> poll.skips(send));
         }
         List<KeyAccess> reads = traffic.services().during(reader).stream()
                 .filter(access -> access.isRead() && send.isAbout(access))
@@ -164,9 +159,9 @@ record PollCauses(TestTraffic traffic, KafkaCalls log) {
         Optional<Sentences> stale = reads.stream()
                 .filter(read -> read.register().equals(stored.register()) && read.isStaleRead())
                 .findFirst()
-                .map(read -> Sentences.withHint(
-                        KeyValueLog.staleRead(read).cause() + ", and its poll lacks offset " + send.offset(),
-                        "keep the messages in lin-kv, or end a poll at the first missing offset"));
+                .map(read -> Hint.STOP_AT_GAP.afterIf(
+                        poll.skips(send),
+                        KeyValueLog.staleRead(read).cause() + ", and its poll lacks offset " + send.offset()));
         return stale.or(() -> traffic.services()
                         .missed(send.name(), stored, reader)
                         .filter(any -> !wasReturnedBefore(send, poll)))
@@ -197,8 +192,7 @@ record PollCauses(TestTraffic traffic, KafkaCalls log) {
                 && trail.arrival(poll.node())
                         .filter(message -> message.receivedNanos() > reader.fromNanos())
                         .isPresent();
-        return trail.missedBy(reader, "poll")
-                .map(cause -> isLate ? Sentences.withHint(cause.cause(), STOP_AT_GAP) : cause);
+        return trail.missedBy(reader, "poll").map(cause -> isLate ? Hint.STOP_AT_GAP.after(cause.cause()) : cause);
     }
 
     private boolean hasMessageOfOtherNode(Poll poll) {
@@ -208,13 +202,12 @@ record PollCauses(TestTraffic traffic, KafkaCalls log) {
     /** Describes a poll of a node that has had the message. */
     private Optional<Sentences> leftOut(Send send, Poll poll) {
         if (!isAfter(poll, send)) {
-            return Optional.of(Sentences.withHint(
-                    poll.without(send) + ", whose send " + send.node() + " had not yet finished", STOP_AT_GAP));
+            return Optional.of(Hint.STOP_AT_GAP.afterIf(
+                    poll.skips(send), poll.without(send) + ", whose send " + send.node() + " had not yet finished"));
         }
         String without = poll.without(send) + ", which " + send.node() + " had acknowledged";
         if (poll.offsets().isEmpty() || poll.offsets().get(0) < send.offset()) {
-            return Optional.of(Sentences.withHint(
-                    without, "check that a poll returns each message from the requested offset up to the last one"));
+            return Optional.of(Hint.none(without));
         }
         String cause = "%s with the messages from offset %s on, skipping offset %s"
                 .formatted(poll.name(), poll.offsets().get(0), send.offset());
@@ -226,21 +219,18 @@ record PollCauses(TestTraffic traffic, KafkaCalls log) {
         if (late.size() > 2
                 && size > 1
                 && late.stream().allMatch(each -> each.offsets().size() == size)) {
-            return Optional.of(Sentences.withHint(
-                    cause, "if a poll is limited to " + size + " messages, return the oldest, and not the newest"));
+            return Optional.of(Hint.OLDEST_FIRST.after(cause, size));
         }
         if (late.stream().allMatch(this::beginsAtCommit)) {
-            return Optional.of(Sentences.withHint(
-                    cause + ". The skipped ones had been polled and committed",
-                    "keep those for other clients, and begin a poll at the requested offset"));
+            return Optional.of(Hint.KEEP_COMMITTED.after(cause + ". The skipped ones had been polled and committed"));
         }
+        long first = poll.offsets().get(0);
+        long position = log.sendsTo(send.key()).stream()
+                .filter(other -> other.offset() < first)
+                .count();
         boolean hasGaps = log.sendsTo(send.key()).stream()
                 .anyMatch(other -> other.offset() > log.sendsTo(send.key()).size() + 1);
-        return Optional.of(Sentences.withHint(
-                cause,
-                hasGaps
-                        ? "this key's offsets have gaps, so search for the offset instead of using it as an index"
-                        : "begin a poll at the first message whose offset is at least the requested one"));
+        return Optional.of(Hint.SEARCH_OFFSET.afterIf(hasGaps && position == poll.from(), cause));
     }
 
     private boolean beginsAtCommit(Poll poll) {

@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Explains the lost elements of a broadcast or a set. */
 record SetCauses(TestTraffic traffic, List<MissingValue> lost) {
@@ -37,8 +39,8 @@ record SetCauses(TestTraffic traffic, List<MissingValue> lost) {
                 .or(() -> first(missing -> lastReadsWithout(missing)
                         .flatMap(reader -> Silence.before(traffic, reader).stream())
                         .findFirst()
-                        .map(silence ->
-                                silence.explain(silence.dest() + " answered a read without " + missing.value()))));
+                        .map(silence -> silence.explain(
+                                traffic, silence.dest() + " answered a read without " + missing.value()))));
     }
 
     private Optional<Sentences> first(Function<MissingValue, Optional<Sentences>> explain) {
@@ -83,7 +85,7 @@ record SetCauses(TestTraffic traffic, List<MissingValue> lost) {
         Optional<KeyAccess> stored =
                 attempts.stream().filter(KeyAccess::isChange).findFirst();
         if (stored.isEmpty()) {
-            return KeyValueLog.ignoredRefusal(number.toString(), attempts);
+            return traffic.services().ignoredRefusal(number.toString(), attempts);
         }
         return traffic.services().all().stream()
                 .filter(access -> access.dropsItems()
@@ -131,15 +133,13 @@ record SetCauses(TestTraffic traffic, List<MissingValue> lost) {
                                 field.isArray() && shown.equals(new TreeSet<>(NestedNumbers.inText(field.toString())))))
                 .findFirst();
         if (copied.isPresent() && !shown.isEmpty()) {
-            return Optional.of(Sentences.withHint(
+            return Optional.of(Hint.MERGE_SETS.after(
                     "%s, and lost it: after %s, its read returned exactly the values of that message"
-                            .formatted(had, TestTraffic.nameOf(copied.get())),
-                    "merge the values that arrive into the node's set, instead of replacing the set"));
+                            .formatted(had, TestTraffic.nameOf(copied.get()))));
         }
         String cause = "%s in its read at %s, but no longer in that at %s"
                 .formatted(had, Seconds.hundredths(sign.timeNanos()), Seconds.hundredths(read.timeNanos()));
-        String hint = "look for code that clears, replaces or shortens the set that reads return";
-        return sign.isOk("read") ? Optional.of(Sentences.withHint(cause, hint)) : Optional.empty();
+        return sign.isOk("read") ? Optional.of(Hint.none(cause)) : Optional.empty();
     }
 
     private Optional<Sentences> missed(MissingValue missing, boolean hasArrived) {
@@ -154,11 +154,37 @@ record SetCauses(TestTraffic traffic, List<MissingValue> lost) {
                                 && traffic.legibility().showsPlainly(message, value)))
                 .findFirst()
                 .flatMap(reader -> trail.missedBy(reader, "read")
-                        .map(cause -> !hasArrived && hasRoute(missing, reader)
-                                ? Sentences.withHint(
-                                        cause.cause(),
-                                        "other values got there, so flush batches on a timer, and do not count a value as sent too early")
-                                : cause));
+                        .map(cause -> trail.wasSentTo(reader.node()) || hasArrived
+                                ? cause
+                                : unsent(cause, missing, trail, reader)));
+    }
+
+    /** Says what the other values show about one that no node has sent to the reader. */
+    private Sentences unsent(Sentences cause, MissingValue missing, Trail trail, Span reader) {
+        if (trail.lastLoss(node -> true).isPresent()) {
+            return cause;
+        }
+        for (String holder : traffic.scene().nodes()) {
+            OptionalInt size =
+                    trail.hasReached(holder) ? traffic.habits().batchSize(holder, reader.node()) : OptionalInt.empty();
+            long sinceNanos = trail.arrival(holder)
+                    .map(Message::receivedNanos)
+                    .orElse(trail.origin().toNanos());
+            if (size.isPresent()
+                    && traffic.habits().keepsAnswering(holder, sinceNanos)
+                    && traffic.between(holder, reader.node())
+                            .noneMatch(batch -> batch.sentNanos() > sinceNanos
+                                    && batch.body().valueStream().anyMatch(JsonNode::isArray))) {
+                return Hint.FLUSH_BATCHES.after(cause.cause(), holder, reader.node(), size.getAsInt());
+            }
+        }
+        if (hasRoute(missing, reader)) {
+            return Hint.none(
+                    cause.cause() + ". Other values from " + trail.origin().node() + " got there");
+        }
+        boolean isNeverRelayed =
+                !trail.carriers().isEmpty() && near(missing).map(this::trail).noneMatch(Trail::isRelayed);
+        return Hint.RELAY.afterIf(isNeverRelayed, cause.cause());
     }
 
     /** Whether the reader has got any value that was added through the same node. */
@@ -213,14 +239,15 @@ record SetCauses(TestTraffic traffic, List<MissingValue> lost) {
             }
             Sentences loss = trail.neverArrived(last);
             Optional<Message> response = responseBeforeNextRetry(last, missing);
-            if (response.isEmpty() || trail.backsOff(last)) {
-                return Optional.of(loss);
+            if (response.isEmpty() || trail.backsOff(last) || !traffic.habits().keepsSendingAfter(last)) {
+                // A node that repeats other values already knows how to resend.
+                boolean isException = trail.wasSentOnce(last) && retryIntervalNanos(last, missing) > 0;
+                return Optional.of(isException ? Hint.none(loss.cause()) : loss);
             }
             String type = TestTraffic.shown(response.get().type());
             String end = "%s did not send it again after a %s from %s".formatted(last.src(), type, last.dest());
-            afterResponse = afterResponse.or(() -> Optional.of(Sentences.withHint(
-                    Sentences.firstSentence(Sentences.sentence(loss.cause())) + " " + end,
-                    "if that response ended the retries, let it acknowledge only the values in its request")));
+            afterResponse = afterResponse.or(() -> Optional.of(Hint.ACKNOWLEDGE_OWN_VALUES.after(
+                    Sentences.firstSentence(Sentences.sentence(loss.cause())) + " " + end)));
         }
         return afterResponse;
     }

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param trigger the message upon which the sender broke its silence, if there was one
  */
 record Silence(String src, String dest, long sinceNanos, long nanos, boolean isAfterLoss, Optional<Message> trigger) {
+
     /** A message that a node sends so soon after it has received one is taken for a reaction. */
     private static final long REACTION_NANOS = 50_000_000;
 
@@ -90,11 +91,10 @@ record Silence(String src, String dest, long sinceNanos, long nanos, boolean isA
     }
 
     /** @param effect a sentence about the wrong response, without a full stop */
-    Sentences explain(String effect) {
-        return Sentences.withHint(
-                effect + ". " + words(),
-                trigger.isPresent()
-                        ? "send pending messages on a timer, and not only when a message arrives"
-                        : "send pending messages on a timer, at least every few seconds");
+    Sentences explain(TestTraffic traffic, String effect) {
+        NodeHabits habits = traffic.habits();
+        return Hint.USE_TIMER.afterIf(
+                habits.keepsAnswering(src, sinceNanos) && (trigger.isPresent() || !habits.hasTimer(src)),
+                effect + ". " + words());
     }
 }

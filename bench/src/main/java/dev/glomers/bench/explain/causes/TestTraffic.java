@@ -40,8 +40,8 @@ final class TestTraffic {
                 .filter(message -> scene.nodes().contains(message.dest()))
                 .toList();
         this.ofClients = new Lazy<>(() -> withReplies(journal.messages(), (caller, node) -> Packet.isClient(caller)));
-        this.services = new Lazy<>(
-                () -> new KeyValueLog(withReplies(journal.messages(), (caller, node) -> SERVICES.contains(node))));
+        this.services = new Lazy<>(() ->
+                new KeyValueLog(withReplies(journal.messages(), (caller, node) -> SERVICES.contains(node)), habits()));
     }
 
     /** The answered requests between such callers and receivers, in the order of their responses. */
@@ -73,6 +73,10 @@ final class TestTraffic {
 
     MessageJournal journal() {
         return journal;
+    }
+
+    NodeHabits habits() {
+        return new NodeHabits(this);
     }
 
     Legibility legibility() {

@@ -56,6 +56,17 @@ record Trail(
         return node.equals(origin.node()) || arrival(node).isPresent();
     }
 
+    boolean wasSentTo(String node) {
+        return carriers.stream().anyMatch(message -> message.dest().equals(node));
+    }
+
+    /** Whether a node has passed the value on that did not get it from a client. */
+    boolean isRelayed() {
+        return carriers.stream()
+                .anyMatch(message ->
+                        !message.src().equals(origin.node()) && !message.dest().equals(origin.node()));
+    }
+
     private Stream<Message> possibleCarriersTo(String node) {
         return possibleCarriers.get().stream().filter(message -> message.dest().equals(node));
     }
@@ -81,26 +92,19 @@ record Trail(
         String got = arrival.map(message -> node + " received " + value + " in " + TestTraffic.nameOf(message))
                 .orElse(node + " acknowledged " + value);
         if (traffic.hasRestarted(node, sinceNanos, reader.toNanos())) {
-            return Optional.of(Sentences.withHint(
-                    got + ", but answered a " + request + " without it after a restart",
-                    "store it durably before acknowledging it, or fetch it from the others after a start"));
+            return Optional.of(Hint.STORE_DURABLY.after(
+                    got + ", but answered a " + request + " without it after a restart", "each value"));
         }
-        return Optional.of(Sentences.withHint(
-                got + ", but later answered a " + request + " without it",
-                arrival.isPresent()
-                        ? "check that the handler of this message keeps every value that is new to the node"
-                        : ""));
+        return Optional.of(Hint.none(got + ", but later answered a " + request + " without it"));
     }
 
     private Sentences tooLate(Message late, Span reader, String request) {
         String without = "%s answered a %s without %s".formatted(reader.node(), request, value);
         String delay = Seconds.gap(late.receivedNanos() - reader.fromNanos());
         return silenceBefore(late)
-                .map(silence -> silence.explain(without))
-                .orElse(Sentences.withHint(
-                        "%s, which %s brought only %s after that request"
-                                .formatted(without, TestTraffic.nameOf(late), delay),
-                        ""));
+                .map(silence -> silence.explain(traffic, without))
+                .orElse(Hint.none("%s, which %s brought only %s after that request"
+                        .formatted(without, TestTraffic.nameOf(late), delay)));
     }
 
     /** Follows the value back from this message, to a node that had kept it for a long time. */
@@ -136,6 +140,10 @@ record Trail(
                 .toArray();
     }
 
+    boolean wasSentOnce(Message last) {
+        return attemptsLike(last).length == 1;
+    }
+
     /** Whether each pause between the attempts was much longer than the one before, so that the next may outlast the test. */
     boolean backsOff(Message last) {
         long[] times = attemptsLike(last);
@@ -156,13 +164,14 @@ record Trail(
         if (silence.isPresent() && attempts > 1) {
             cause += ". " + silence.get().words();
         }
-        if (backsOff(last)) {
-            return Sentences.withHint(
-                    cause, "the pauses between the retries grew, so limit the retry timer to a second or two");
+        if (!traffic.habits().keepsSendingAfter(last) || !traffic.habits().keepsAnswering(dest, last.sentNanos())) {
+            return Hint.none(cause);
         }
-        String fix = "send it again%s until %s has acknowledged it"
-                .formatted(silence.isPresent() ? " on a timer," : "", dest);
-        return traffic.isComplete() ? new Sentences(cause, fix) : Sentences.withHint(cause, fix);
+        if (backsOff(last)) {
+            return Hint.LIMIT_BACKOFF.after(cause);
+        }
+        Sentences advice = Hint.RESEND.after(cause, silence.isPresent() ? " on a timer," : "", dest);
+        return traffic.isComplete() ? new Sentences(cause, advice.fix()) : advice;
     }
 
     private Optional<Sentences> neverSent(String node, String request) {
@@ -176,22 +185,11 @@ record Trail(
                 .filter(other -> !other.equals(origin.node()) && hasReached(other))
                 .toList();
         if (receivers.isEmpty()) {
-            return Optional.of(Sentences.withHint(
-                    "%s acknowledged %s, but sent it to no other node%s, and %s's %s lacks it"
-                            .formatted(origin.node(), value, traffic.recordedPart(), node, request),
-                    traffic.betweenNodes().isEmpty()
-                            ? "tell the other nodes, or keep the data in an auxiliary node such as lin-kv"
-                            : "check that every value is sent, and flush batches on a timer"));
+            return Optional.of(Hint.none("%s acknowledged %s, but sent it to no other node%s, and %s's %s lacks it"
+                    .formatted(origin.node(), value, traffic.recordedPart(), node, request)));
         }
-        boolean isRelayed = carriers.stream()
-                .anyMatch(message ->
-                        !message.src().equals(origin.node()) && !message.dest().equals(origin.node()));
-        return Optional.of(Sentences.withHint(
-                "%s acknowledged %s, and it reached %s, but no node passed it on to %s%s"
-                        .formatted(origin.node(), value, Enumeration.some(receivers, 3), node, traffic.recordedPart()),
-                isRelayed
-                        ? "check that each node passes each new value on, over links that connect all nodes"
-                        : "pass on the values from other nodes too, or send each value to all nodes"));
+        return Optional.of(Hint.none("%s acknowledged %s, and it reached %s, but no node passed it on to %s%s"
+                .formatted(origin.node(), value, Enumeration.some(receivers, 3), node, traffic.recordedPart())));
     }
 
     /** A sender may have stopped only because it was killed, or paused until the end of the test. */
@@ -220,8 +218,7 @@ record Trail(
         } else if (!arrived.get(0).src().equals(src)) {
             how = "it came from " + arrived.get(0).src() + ", and again in %s's %s";
         }
-        return Optional.of(Sentences.withHint(
-                "%s applied %s more than once: %s".formatted(node, value, how.formatted(src, TestTraffic.typeOf(last))),
-                "give each update a unique id, and ignore an id that the node has already applied"));
+        return Optional.of(Hint.IGNORE_REPEATS.after("%s applied %s more than once: %s"
+                .formatted(node, value, how.formatted(src, TestTraffic.typeOf(last)))));
     }
 }

@@ -17,10 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Explains an anomaly of transactions by the way on which a value came to the transaction that read it. */
 final class TxnCauses {
-    private static final String ISOLATE =
-            "hold one lock for the whole transaction, and while applying another node's writes";
-    private static final String COMMIT_AT_ONCE =
-            "buffer a transaction's writes, and publish their final values together at its end";
+
     private static final int MAX_ANOMALIES = 200;
 
     private final TestTraffic traffic;
@@ -76,19 +73,28 @@ final class TxnCauses {
         FailedRequests failures = new FailedRequests(traffic);
         return source(read)
                 .filter(write -> write.txn().type() == OpType.FAIL)
-                .map(write -> Sentences.withHint(
+                .map(write -> Hint.WRITE_LAST.afterIf(
+                        !mayLackResponse(span(write)),
                         "%s answered a transaction with %s, but kept its write of %s, which a transaction on %s read"
-                                .formatted(node(write), failures.errorOf(write.txn()), write.name(), node(read)),
-                        "apply and send a transaction's writes only when it can no longer fail"));
+                                .formatted(node(write), failures.errorOf(write.txn()), write.name(), node(read))));
+    }
+
+    /** A node that lacks a response cannot know the outcome, so its mistake may be the definite error. */
+    private boolean mayLackResponse(Span txn) {
+        boolean hasAsked = traffic.betweenNodes().stream()
+                .anyMatch(message -> txn.hasSent(message) && message.body().has("msg_id"));
+        return hasAsked
+                || traffic.services().during(txn).stream()
+                        .map(access -> access.call.response())
+                        .anyMatch(response -> !response.isReceived() || response.receivedNanos() > txn.toNanos());
     }
 
     private Optional<Sentences> contradictsOwnWrite(ObservedStep read) {
         ObservedStep origin = writes.get(read.version());
         if (origin != null && origin.txn().equals(read.txn()) && origin.position() > read.position()) {
-            return Optional.of(Sentences.withHint(
-                    "A transaction on %s read %s, which it wrote only in a later step"
-                            .formatted(node(read), read.name()),
-                    "execute the steps in their order, and copy each value at the time of its read"));
+            return Optional.of(
+                    Hint.STEPS_IN_ORDER.after("A transaction on %s read %s, which it wrote only in a later step"
+                            .formatted(node(read), read.name())));
         }
         ObservedStep own = read.ownWriteBefore(read.position()).orElse(null);
         if (own == null || own.version().equals(read.version())) {
@@ -101,11 +107,9 @@ final class TxnCauses {
                         .filter(write -> write.version().equals(other.version()))
                         .isPresent());
         if (!everSeesOwn) {
-            return Optional.of(Sentences.withHint(
-                    cause + ". No transaction saw its own writes",
-                    reads.stream().allMatch(other -> other.value() == null)
-                            ? "all reads returned null. Check that they use the writes' keys, and fill in the value"
-                            : "let a read look at the transaction's own earlier writes before it looks at the store"));
+            return Optional.of(Hint.READ_OWN_WRITES.afterIf(
+                    reads.stream().anyMatch(other -> other.value() != null),
+                    cause + ". No transaction saw its own writes"));
         }
         return Optional.of(interference(cause, read));
     }
@@ -124,30 +128,25 @@ final class TxnCauses {
 
     /** Says where the value came from that a read returned in place of what its transaction had seen or written. */
     private Sentences interference(String cause, ObservedStep read) {
-        String ignored = "check that a write always takes effect, also if its timestamp is not the greater one";
+
         ObservedStep write = source(read).orElse(null);
         if (write == null) {
-            String replace = "a second write to a key must replace the first, also if both have the same timestamp";
-            return Sentences.withHint(cause, writes.containsKey(read.version()) ? replace : "");
+            return Hint.none(cause);
         }
         Optional<KeyAccess> stored = stored(write);
         if (stored.isPresent()) {
-            return Sentences.withHint(
-                    "%s, which another transaction on %s had written to %s"
-                            .formatted(cause, node(write), stored.get().service()),
-                    "separate requests are not isolated. Work on a snapshot, and commit it with one cas");
+            return Hint.USE_SNAPSHOT.after("%s, which another transaction on %s had written to %s"
+                    .formatted(cause, node(write), stored.get().service()));
         }
         if (node(write).equals(node(read)) && span(write).overlaps(span(read))) {
-            return Sentences.withHint(cause + ", from a transaction that ran there at the same time", ISOLATE);
+            return Hint.LOCK_TRANSACTION.after(cause + ", from a transaction that ran there at the same time");
         }
         return write.trail(traffic).carriers().stream()
                 .filter(message -> message.hasReached(node(read)) && span(read).contains(message.receivedNanos()))
                 .findFirst()
-                .map(message -> Sentences.withHint(
-                        cause + ", which " + TestTraffic.nameOf(message) + " brought during the transaction", ISOLATE))
-                .orElse(Sentences.withHint(
-                        cause + ", from a transaction on " + node(write),
-                        span(write).overlaps(span(read)) ? "" : ignored));
+                .map(message -> Hint.LOCK_TRANSACTION.after(
+                        cause + ", which " + TestTraffic.nameOf(message) + " brought during the transaction"))
+                .orElse(Hint.none(cause + ", from a transaction on " + node(write)));
     }
 
     /** The request that put a write into a key of its own in a service. */
@@ -173,26 +172,20 @@ final class TxnCauses {
                 .formatted(node(read), read.name(), node(write), last.value());
         Optional<KeyAccess> stored = stored(write);
         if (stored.isPresent()) {
-            return Sentences.withHint(
-                    cause + ". Each write went to " + stored.get().service() + " by itself", COMMIT_AT_ONCE);
+            return Hint.COMMIT_AT_ONCE.after(
+                    cause + ". Each write went to " + stored.get().service() + " by itself");
         }
         if (node(read).equals(node(write)) && span(read).overlaps(span(write))) {
-            return Sentences.withHint(
-                    cause + ". Both ran at the same time",
-                    "hold one lock for the whole transaction, or publish its writes together at its end");
+            return Hint.LOCK_TRANSACTION.after(cause + ". Both ran at the same time");
         }
         Message carrier = write.trail(traffic).arrival(node(read)).orElse(null);
         if (carrier == null) {
             return new Sentences(cause, "");
         }
         return last.trail(traffic).carriers().contains(carrier)
-                ? Sentences.withHint(
-                        cause + ". One " + TestTraffic.typeOf(carrier) + " brought both writes",
-                        "send only the last write to each key, or apply all at once and let the last one win")
-                : Sentences.withHint(
-                        cause + ". " + carrier.src() + " sent the first write without the second, in a "
-                                + TestTraffic.typeOf(carrier),
-                        COMMIT_AT_ONCE);
+                ? Hint.LAST_WRITE_WINS.after(cause + ". One " + TestTraffic.typeOf(carrier) + " brought both writes")
+                : Hint.COMMIT_AT_ONCE.after(cause + ". " + carrier.src()
+                        + " sent the first write without the second, in a " + TestTraffic.typeOf(carrier));
     }
 
     /** Finds two transactions of a cycle of which each has read a write of the other. */
@@ -209,9 +202,8 @@ final class TxnCauses {
         }
         ObservedStep one = seen.get(0);
         ObservedStep other = seen.get(1);
-        return Optional.of(Sentences.withHint(
+        return Optional.of(Hint.COMMIT_AT_ONCE.after(
                 "Transactions on %s and %s read each other's writes, %s and %s, so one was visible before its transaction had ended"
-                        .formatted(node(one), node(other), one.name(), other.name()),
-                COMMIT_AT_ONCE));
+                        .formatted(node(one), node(other), one.name(), other.name())));
     }
 }

@@ -56,9 +56,7 @@ final class UncountedAdditions {
         return reads.stream()
                 .filter(read -> read.value > read.sent)
                 .findFirst()
-                .map(read -> Sentences.withHint(
-                        read.words() + ", when all clients together had added " + read.sent,
-                        "count each addition once, also while it is on its way"))
+                .map(read -> Hint.none(read.words() + ", when all clients together had added " + read.sent))
                 .or(() -> reads.stream()
                         .filter(read -> isSilent && read.value > read.sentToNode)
                         .findFirst()
@@ -76,9 +74,8 @@ final class UncountedAdditions {
             return Optional.empty();
         }
         Read last = chances.get(chances.size() - 1);
-        return Optional.of(Sentences.withHint(
+        return Optional.of(Hint.none(
                 "Only the final reads counted more than a node's own additions: %s, when the sum had been at least %s for %s"
-                        .formatted(last.words(), last.due, Seconds.shown(CalmPeriods.PATIENCE_NANOS)),
-                "share the additions all the time, and not only after the clients have stopped"));
+                        .formatted(last.words(), last.due, Seconds.shown(CalmPeriods.PATIENCE_NANOS))));
     }
 }

@@ -2,6 +2,7 @@ package dev.glomers.bench.explain.causes;
 
 import dev.glomers.bench.explain.FailedOps;
 import dev.glomers.bench.picture.MessageJournal;
+import dev.glomers.checkers.history.LocalOps;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.Scene;
@@ -62,7 +63,8 @@ public final class UndoneTasks {
         CalmPeriods calm = new CalmPeriods(scene);
         Map<String, List<Op>> byKind = scene.history()
                 .clientOps()
-                .filter(op -> op.type() != OpType.INVOKE && !FailedOps.NEVER_OK.contains(op.f()))
+                .filter(op -> op.type() != OpType.INVOKE
+                        && !LocalOps.isLocal(scene.history().invocation(op).orElse(op)))
                 .filter(op -> calm.contain(Span.of(op, scene)))
                 .collect(Collectors.groupingBy(
                         op -> Span.of(op, scene).node() + " " + op.f(), TreeMap::new, Collectors.toList()));
@@ -70,14 +72,12 @@ public final class UndoneTasks {
             List<Op> refused = all.stream().filter(ErrorReplies::isIn).toList();
             if (refused.size() >= MIN_REFUSALS && 2 * refused.size() > all.size()) {
                 Op first = refused.get(0);
-                return Optional.of(Sentences.withHint(
-                        "%s refused %s of %s that no fault disturbed, the first one %s"
-                                .formatted(
-                                        Span.of(first, scene).node(),
-                                        UnitFormat.count(refused.size()),
-                                        Plural.of(all.size(), first.f() + " request"),
-                                        FailedOps.outcome(first)),
-                        "retry or forward a request within the node, instead of refusing it"));
+                return Optional.of(Hint.none("%s refused %s of %s that no fault disturbed, the first one %s"
+                        .formatted(
+                                Span.of(first, scene).node(),
+                                UnitFormat.count(refused.size()),
+                                Plural.of(all.size(), first.f() + " request"),
+                                FailedOps.outcome(first))));
             }
         }
         return Optional.empty();

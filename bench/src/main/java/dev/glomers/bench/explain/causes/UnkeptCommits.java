@@ -48,33 +48,28 @@ final class UnkeptCommits {
 
     Optional<Sentences> find(MessageJournal journal) {
         List<Listed> all = listed(journal);
-        String store = "store the offsets of commit_offsets, and return them";
+
         List<Listed> due = all.stream().filter(each -> each.own > 0).toList();
         long forgotten = due.stream().filter(each -> each.offset <= 0).count();
         if (forgotten >= MIN_LISTINGS && 3 * forgotten > due.size()) {
-            return Optional.of(Sentences.withHint(
-                    "%s left out %s of the first %s committed offsets that clients asked for"
-                            .formatted(LIST, forgotten, due.size()),
-                    store));
+            return Optional.of(Hint.none("%s left out %s of the first %s committed offsets that clients asked for"
+                    .formatted(LIST, forgotten, due.size())));
         }
         // As in Kafka, a node may store the offset of the next message.
         List<Listed> invented =
                 all.stream().filter(each -> each.offset > each.sent + 1).toList();
         if (invented.size() >= MIN_LISTINGS) {
-            return Optional.of(
-                    Sentences.withHint(describe(invented.get(0)) + ", which no client had committed", store));
+            return Optional.of(Hint.none(describe(invented.get(0)) + ", which no client had committed"));
         }
         List<Listed> unshared =
                 all.stream().filter(each -> each.shared > each.sentToNode + 1).toList();
         if (unshared.size() >= MIN_LISTINGS && all.stream().allMatch(each -> each.offset <= each.sentToNode + 1)) {
-            return Optional.of(Sentences.withHint(
-                    "In %s, %s showed no commit of another node: %s, after a commit of %s"
-                            .formatted(
-                                    Plural.of(unshared.size(), "case"),
-                                    LIST,
-                                    describe(unshared.get(0)),
-                                    unshared.get(0).shared),
-                    "share committed offsets between the nodes, like the messages"));
+            return Optional.of(Hint.none("In %s, %s showed no commit of another node: %s, after a commit of %s"
+                    .formatted(
+                            Plural.of(unshared.size(), "case"),
+                            LIST,
+                            describe(unshared.get(0)),
+                            unshared.get(0).shared)));
         }
         return Optional.empty();
     }

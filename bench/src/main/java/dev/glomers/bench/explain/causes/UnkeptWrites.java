@@ -48,10 +48,8 @@ final class UnkeptWrites {
                 } else if (op.isOk("txn") && !step.isRead()) {
                     own.add(step);
                 } else if (op.isOk("txn") && step.value() != null && !written.contains(step.version())) {
-                    return Optional.of(Sentences.withHint(
-                            "A transaction on %s read %s, which no client had written"
-                                    .formatted(span.node(), step.name()),
-                            "return null for a key without a value, and other values as they came"));
+                    return Optional.of(Hint.none("A transaction on %s read %s, which no client had written"
+                            .formatted(span.node(), step.name())));
                 } else if (op.isOk("txn") && !own.isEmpty() && calm.precedesRestarts(span)) {
                     chances++;
                     missedWrite(scene.history(), step, own)
@@ -63,10 +61,8 @@ final class UnkeptWrites {
         if (outdated.size() < Math.max(UndoneTasks.MIN_CHANCES, MIN_OUTDATED_SHARE * chances)) {
             return Optional.empty();
         }
-        return Optional.of(Sentences.withHint(
-                "%s of %s missed a write that the same node had acknowledged: %s"
-                        .formatted(UnitFormat.count(outdated.size()), Plural.of(chances, "read"), outdated.get(0)),
-                "keep the writes of all transactions in one store, and let a read return the latest one"));
+        return Optional.of(Hint.none("%s of %s missed a write that the same node had acknowledged: %s"
+                .formatted(UnitFormat.count(outdated.size()), Plural.of(chances, "read"), outdated.get(0))));
     }
 
     /** The last of a node's writes that ended before the read, if the read returned null or an earlier one of them. */
@@ -109,8 +105,7 @@ final class UnkeptWrites {
                 .filter(writes -> writes.get(0).key() instanceof Long key && key > writes.size())
                 .findFirst()
                 .flatMap(writes -> neverDelivered(traffic, writes))
-                .map(loss -> Sentences.withHint(
-                        "Writes during a partition were not replicated after it: " + loss.cause(), loss.fix()));
+                .map(loss -> loss.after("Writes during a partition were not replicated after it: "));
     }
 
     private static Optional<Sentences> neverDelivered(TestTraffic traffic, List<ObservedStep> writes) {

@@ -40,9 +40,8 @@ final class UnsharedWrites {
     }
 
     static Sentences withoutMessages(String node) {
-        return Sentences.withHint(
-                node + " returned what clients had sent only to other nodes, although the nodes exchanged no messages",
-                "share data in messages, since the test's latency and partitions do not apply to files or sockets");
+        return Hint.SHARE_IN_MESSAGES.after(
+                node + " returned what clients had sent only to other nodes, although the nodes exchanged no messages");
     }
 
     Optional<Sentences> find(boolean isSilent) {
@@ -67,14 +66,7 @@ final class UnsharedWrites {
         }
         String cause = (informed.isEmpty() ? "No node ever" : missed.get(0).node() + " never")
                 + " read a value that was written through another node";
-        return Optional.of(
-                isSilent
-                        ? Sentences.withHint(
-                                cause + ", and the nodes exchanged no messages",
-                                "replicate each write to the other nodes")
-                        : Sentences.withHint(
-                                cause,
-                                "check that each write is sent and applied, and that JSON has not turned its key into a string"));
+        return Optional.of(Hint.none(isSilent ? cause + ", and the nodes exchanged no messages" : cause));
     }
 
     private void add(Op op) {

@@ -5,7 +5,8 @@
  * <p>One class for each family of workloads finds a value that one node acknowledged and that a response lacks or
  * repeats. {@code Trail} follows that value between the nodes, and {@code KeyValueLog} through the key-value services.
  * Only the messages of clients and services are known by their names. A cause states what the messages show, and
- * whatever it assumes about the node's code is in its hint. A cause fits into two lines of a terminal, and a hint into one.
+ * whatever it assumes about the node's code is in its {@code Hint}, which needs evidence of its own.
+ * A cause fits into two lines of a terminal, and a hint into one.
  */
 @NullMarked
 package dev.glomers.bench.explain.causes;

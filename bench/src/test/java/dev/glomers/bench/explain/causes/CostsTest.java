@@ -139,7 +139,7 @@ class CostsTest {
         }
         Object judged = Edn.read("{:workload {:worst-stale [{:element 13}]}}");
         assertEquals(
-                "There were 5 gossip messages for 1 value, though 1 would be enough to reach all nodes: don't send a node values that it already has.",
+                "There were 5 gossip messages for 1 value, though 1 would be enough to reach all nodes.",
                 texts(new Scene("demo", "", List.of("n0", "n1"), 1, Fault.kinds(), history), journal, judged)
                         .get(1));
     }

@@ -129,7 +129,7 @@ final class MessageCausesTest {
         ask(130, "n1", "lin-kv", 2, "'write','key':'5','value':[1,3]", "'write_ok'");
         assertEquals(
                 "n1's write to key 5 of lin-kv replaced what n0 had written there since n1 read it.\n"
-                        + "Hint: if the new value depends on that read, use cas instead of write, and read again if it fails.",
+                        + "Hint: change the key with cas instead of write, and read it again if that fails.",
                 cause(false));
     }
 

@@ -143,6 +143,8 @@ final class MetricsReader {
         Map<Metric, List<Operation>> byKind = CellGroup.by(
                 scene.requests().stream()
                         .filter(request -> request.type() == OpType.OK)
+                        // An assign neither reads nor writes the log.
+                        .filter(request -> !request.last().isOk("assign"))
                         .toList(),
                 request -> READS_OF_MAELSTROM.contains(request.invocation().f()) ? Metric.READ_P50 : Metric.WRITE_P50);
         if (byKind.containsKey(Metric.READ_P50)) {

@@ -3,6 +3,7 @@ package dev.glomers.runner.archive.results;
 import dev.glomers.bench.explain.ActiveFaults;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.history.LocalOps;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.Operation;
@@ -45,10 +46,8 @@ record RecoveryTime(Duration all, Duration majority) {
         long majority = 0;
         for (Op asked : history) {
             Map.Entry<Long, Window> entry = windows.floorEntry(asked.timeNanos());
-            // In kafka, a crash replaces its client, and never ends ok.
-            boolean isRequest = asked.isClient()
-                    && asked.type() == OpType.INVOKE
-                    && !asked.f().equals("crash");
+
+            boolean isRequest = asked.isClient() && asked.type() == OpType.INVOKE && !LocalOps.isLocal(asked);
             if (entry == null || !isRequest) {
                 continue;
             }

@@ -1,8 +1,8 @@
 package dev.glomers.runner.archive.results;
 
-import dev.glomers.bench.explain.FailedOps;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.history.LocalOps;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.history.RepeatedReads;
@@ -28,7 +28,7 @@ record Request(long startNanos, long endNanos, boolean isServed, boolean isIndet
     /** The requests of a history, in the order of their invocations. */
     static List<Request> of(History history) {
         return history.clientOps()
-                .filter(op -> op.type() == OpType.INVOKE && !FailedOps.NEVER_OK.contains(op.f()))
+                .filter(op -> op.type() == OpType.INVOKE && !LocalOps.isLocal(op))
                 .map(invocation -> history.completion(invocation)
                         .map(completion -> of(invocation, completion))
                         .orElseGet(() ->
