@@ -11,7 +11,6 @@ import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.picture.Scene;
 import dev.glomers.checkers.text.Cut;
 import dev.glomers.checkers.text.Listing;
-import dev.glomers.checkers.text.Sentences;
 import dev.glomers.checkers.warning.HistoryWarnings;
 import dev.glomers.checkers.warning.UnsentValues;
 import java.util.ArrayList;
@@ -152,11 +151,8 @@ public final class VerdictText {
     /** Only in virtual time does the harness see all ways in which nodes can communicate. */
     private String silentNetwork() {
         String cause = "The " + scene.orElseThrow().nodes().size() + " nodes exchanged no messages";
-        if (!Keyword.of("virtual").equals(Edn.at(part("bench"), "clock"))) {
-            return cause + " through the engine, which does not see their sockets.";
-        }
-        String fix = omitsAdvice ? "" : "tell the other nodes, or keep the data in an auxiliary node such as lin-kv";
-        return new Sentences(cause, fix).text();
+        boolean isVirtual = Keyword.of("virtual").equals(Edn.at(part("bench"), "clock"));
+        return cause + (isVirtual ? "." : " through the engine, which does not see their sockets.");
     }
 
     private Map<?, ?> part(String checker) {

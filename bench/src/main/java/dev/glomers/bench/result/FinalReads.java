@@ -2,7 +2,7 @@ package dev.glomers.bench.result;
 
 import dev.glomers.bench.workload.Timeouts;
 import dev.glomers.bench.workload.Workloads;
-import dev.glomers.checkers.edn.Keyword;
+import dev.glomers.checkers.history.LocalOps;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.Operation;
@@ -18,7 +18,6 @@ import java.util.stream.Collectors;
  * late.
  */
 public final class FinalReads {
-    private static final Keyword SEEK_TO_BEGINNING = Keyword.of("seek-to-beginning?");
 
     private FinalReads() {}
 
@@ -81,7 +80,7 @@ public final class FinalReads {
             case "g-set" -> afterRecovery(all);
             case "kafka" ->
                 all.stream()
-                        .dropWhile(op -> !op.isMarked(SEEK_TO_BEGINNING))
+                        .dropWhile(op -> !op.isMarked(LocalOps.SEEK_TO_BEGINNING))
                         .filter(op -> op.f().equals("poll"))
                         .toList();
             default -> List.of();

@@ -93,6 +93,6 @@ final class StormWarning implements NetworkLog {
                         + " with clients",
                 areServers
                         ? "look for a service that polls or retries without a pause, or set a latency above 0"
-                        : "don't forward values that a node already has");
+                        : "look for the messages that repeat without a pause");
     }
 }

@@ -2,6 +2,7 @@ package dev.glomers.bench.explain.causes;
 
 import dev.glomers.bench.explain.FailedOps;
 import dev.glomers.bench.picture.MessageJournal;
+import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.history.LocalOps;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
@@ -24,8 +25,6 @@ public final class UndoneTasks {
     static final int MIN_CHANCES = 20;
 
     private static final int MIN_REFUSALS = 10;
-    private static final List<String> CHALLENGES =
-            List.of("echo", "unique-ids", "broadcast", "g-counter", "kafka", "txn-rw-register");
 
     private UndoneTasks() {}
 
@@ -56,7 +55,7 @@ public final class UndoneTasks {
 
     /** One success of each kind of request is enough for Maelstrom. This finds a node that refuses most of the others. */
     private static Optional<Sentences> refusals(Scene scene) {
-        if (!CHALLENGES.contains(scene.name())
+        if (!Workloads.isOfChallenge(scene.name())
                 || !ErrorReplies.of(scene.history(), false).isEmpty()) {
             return Optional.empty();
         }

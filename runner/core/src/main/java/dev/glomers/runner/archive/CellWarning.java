@@ -26,7 +26,8 @@ public record CellWarning(Kind kind, @JsonValue String text) {
 
         /** Whether the plain Maelstrom on the real clock may come to another result for a test with this warning. */
         public boolean mayDifferOnMaelstrom() {
-            return EnumSet.of(BUSY_NODE, SLOW_START, SECOND_REPLY, ENDLESS_RETRY, STRICTER).contains(this);
+            return EnumSet.of(BUSY_NODE, SLOW_START, SECOND_REPLY, ENDLESS_RETRY, STRICTER)
+                    .contains(this);
         }
 
         /** Finds the kind of a warning of an earlier version, which stored only texts. */
