@@ -4,10 +4,10 @@ set -uo pipefail
 cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.." || exit
 source test/checks.bash
 
-# run COMMAND: gives the node this command, and then four lines within 40 ms.
+# run COMMAND [ARGUMENT]: gives the node this command, and then four lines within 40 ms.
 run() {
   printf '%s\n' "$1" 10000000\ a 20000000\ b 30000000\ c 40000000\ d '<1000000000' |
-    timeout $((60 * ${SLOWER:-1})) "${TRACER:-build/virtual-time}" -n -p 0 build/preemption
+    timeout $((60 * ${SLOWER:-1})) "${TRACER:-build/virtual-time}" -n -p 0 build/preemption "${@:2}"
 }
 numbers() { sed -n 's/^output //p' | paste -sd ' '; }
 
@@ -25,6 +25,14 @@ expect 'a preemption at one of the sites loses an update' 'preempted overtaken' 
   "$(grep -oE '^(preempted|overtaken) 7' <<<"$lost" | cut -d ' ' -f 1 | paste -sd ' ')"
 expect 'the thread and its caller are located' 2 "$(grep -E '^frame 7 .*/preemption$' <<<"$lost" | head -n 2 | wc -l)"
 expect 'an address that is no instruction is harmless' '0 1 2 3' "$(run 'preempt 1 0 15000000 1 1 preemption+0x1' | numbers)"
+
+spun=
+while read -r site && [[ -z $spun ]]; do
+  events=$(run "preempt 7 0 15000000 1 1 $site" spin)
+  [[ $events != *doubt* ]] || spun=$events
+done < <(run 'survey 20000' spin | sed -n 's/^site write [0-9]* \(preemption+.*\)/\1/p')
+expect 'a thread that spins for a held one waits for it' '0 1 2 3' "$(numbers <<<"$spun")"
+expect 'and is not taken for an endless loop' 'doubt spin' "$(grep ^doubt <<<"$spun")"
 
 # cpu_millis COMMAND: the CPU time that the tracer reports for a Python thread that handles 60 lines after this command.
 cpu_millis() {

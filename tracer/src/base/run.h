@@ -30,11 +30,12 @@ struct counters {
     const char *shared_directory;         // A program first wrote to this unexpected directory in the host's /tmp.
 
     // The following events depend on real time. If one has happened, the run may not be reproducible.
-    uint64_t slept_in_kernel;    // A thread slept in the kernel, or sent a message to another machine.
-    uint64_t interrupted_loops;  // A thread was preempted because it computed while no time passed.
-    uint64_t connections;        // The command connected to a program that runs in real time.
-    uint64_t real_state;         // A program learned something about the host that differs between runs.
-    nanos interrupted_at;        // The first preemption happened at this virtual time.
+    uint64_t slept_in_kernel;         // A thread slept in the kernel, or sent a message to another machine.
+    uint64_t interrupted_loops;       // A thread was preempted because it computed while no time passed.
+    uint64_t spins_for_held_threads;  // A thread was interrupted because it computed while another one was held.
+    uint64_t connections;             // The command connected to a program that runs in real time.
+    uint64_t real_state;              // A program learned something about the host that differs between runs.
+    nanos interrupted_at;             // The first preemption happened at this virtual time.
 };
 
 // Any part of the tracer may increment these counters.

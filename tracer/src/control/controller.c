@@ -97,6 +97,8 @@ static void emit_first_occurrences(void) {
     static struct counters reported;
     if (counters.slept_in_kernel && !reported.slept_in_kernel) emit_doubt(NONDETERMINISM_SLEEP, &cause_of_sleep);
     if (counters.interrupted_loops && !reported.interrupted_loops) emit_doubt(NONDETERMINISM_LOOP, &cause_of_loop);
+    if (counters.spins_for_held_threads && !reported.spins_for_held_threads)
+        emit_doubt(NONDETERMINISM_SPIN, &cause_of_spin);
     if (counters.connections && !reported.connections) emit_doubt(NONDETERMINISM_CONNECTION, &cause_of_connection);
     if (counters.real_state && !reported.real_state) emit_doubt(NONDETERMINISM_STATE, &cause_of_real_state);
     if (counters.threads && !reported.threads && emits_causes) emit_has_threads();

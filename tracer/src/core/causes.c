@@ -4,7 +4,7 @@
 #include "base/run.h"
 #include "core/resume.h"
 
-struct cause cause_of_sleep, cause_of_loop, cause_of_connection, cause_of_real_state;
+struct cause cause_of_sleep, cause_of_loop, cause_of_spin, cause_of_connection, cause_of_real_state;
 
 static void make_one_word(char *name) {
     for (char *c = name; *c; c++) {

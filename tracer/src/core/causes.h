@@ -16,7 +16,7 @@ struct cause {
 };
 
 // Each belongs to one of the counters of nondeterminism in base/run.h.
-extern struct cause cause_of_sleep, cause_of_loop, cause_of_connection, cause_of_real_state;
+extern struct cause cause_of_sleep, cause_of_loop, cause_of_spin, cause_of_connection, cause_of_real_state;
 
 // Does nothing if `cause` is already known.
 void note_cause(struct cause *cause, struct thread *t, long syscall);

@@ -187,6 +187,7 @@ void emit_last_line(enum stream stream, const char *text, size_t length) {
 void emit_nondeterminism(enum nondeterminism reason) {
     static const char *const reasons[] = {[NONDETERMINISM_SLEEP] = "sleep",
                                           [NONDETERMINISM_LOOP] = "loop",
+                                          [NONDETERMINISM_SPIN] = "spin",
                                           [NONDETERMINISM_CONNECTION] = "connection",
                                           [NONDETERMINISM_STATE] = "state"};
     printf("doubt %s\n", reasons[reason]);

@@ -97,7 +97,13 @@ void emit_partial_line(const char *text, size_t length);
 void emit_last_line(enum stream stream, const char *text, size_t length);
 
 // Names the reasons why a run may not be reproducible.
-enum nondeterminism { NONDETERMINISM_SLEEP, NONDETERMINISM_LOOP, NONDETERMINISM_CONNECTION, NONDETERMINISM_STATE };
+enum nondeterminism {
+    NONDETERMINISM_SLEEP,
+    NONDETERMINISM_LOOP,
+    NONDETERMINISM_SPIN,
+    NONDETERMINISM_CONNECTION,
+    NONDETERMINISM_STATE
+};
 
 // Reports that the run depends on real time from here on.
 void emit_nondeterminism(enum nondeterminism reason);

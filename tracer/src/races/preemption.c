@@ -23,6 +23,12 @@ static int arrivals, useless_arrivals;
 static nanos hold_end;
 static pid_t held_pid;
 
+// Describes the latest hold of the thread with the same index. The thread has not run since if it still has this turn.
+static struct {
+    uint64_t turn;
+    nanos end;
+} holds[MAX_THREADS];
+
 // Holds the address of the site in the process with the same index. It is valid if the pid is that of the process.
 static struct {
     pid_t pid;
@@ -93,6 +99,17 @@ void hold_thread(struct thread *t, const struct preemption *preemption) {
     // The order depends only on the tickets since now, so that it survives the removal of earlier events.
     shared->shuffle_key = preemption->seed - shared->last_order;
     shared->shuffle_end = preemption->seed ? hold_end + SHUFFLE_AFTERWARDS : 0;
+    holds[thread_index(t)] = (typeof(*holds)){t->turn, hold_end};
     t->is_after_syscall = false;
     block_thread(t, WAIT_PREEMPTED, hold_end);
+}
+
+nanos end_of_sibling_hold(const struct thread *t) {
+    nanos end = 0;
+    FOR_EACH_THREAD (other) {
+        const typeof(*holds) *hold = &holds[thread_index(other)];
+        bool is_waiting = other->state == BLOCKED || other->state == READY;
+        if (is_waiting && other->process == t->process && hold->turn == other->turn && hold->end > end) end = hold->end;
+    }
+    return end;
 }

@@ -20,6 +20,9 @@ const struct preemption *arrive_at_site(struct thread *t);
 // Blocks the current thread as the preemption says. The thread must be stopped outside a syscall.
 void hold_thread(struct thread *t, const struct preemption *preemption);
 
+// Returns when the latest hold of another thread of this process ends, or 0 if all that were held have run again.
+nanos end_of_sibling_hold(const struct thread *t);
+
 // Gives up the preemption that has not happened yet.
 void disarm_preemption(void);
 

@@ -10,6 +10,7 @@
 #include "core/resume.h"
 #include "core/threads.h"
 #include "core/watchdog.h"
+#include "races/preemption.h"
 #include "sched/busy_wait.h"
 #include "shared/nanos.h"
 #include "shared/run_queue.h"
@@ -103,6 +104,21 @@ static bool is_spinning(void) {
         processes_seen = counters.processes;
     }
     return is_over_limit;
+}
+
+// Correct lock-free code, such as a channel of Tokio, spins until a preempted thread has finished its update. That
+// would never end, because the hold lasts for virtual time. So a thread that computes beside a held one gets little
+// patience, and even less once the node is known to spin. `cpu` is the CPU time of the current thread.
+static bool spins_for_held_thread(const struct thread *t, uint64_t cpu) {
+    static uint64_t turn, stops, start, steps_at_start;
+    if (turn != shared->turns || stops != counters.debugger_stops) {
+        turn = shared->turns;
+        stops = counters.debugger_stops;
+        start = cpu;
+        steps_at_start = cpu_of_single_steps;
+    }
+    nanos patience = counters.spins_for_held_threads ? FIRST_PROBE : SECOND;
+    return cpu > start + (cpu_of_single_steps - steps_at_start) + patience && end_of_sibling_hold(t);
 }
 
 // Holds the CPU time of a thread in clock ticks, which the kernel attributes by sampling.
@@ -250,8 +266,9 @@ void check_progress(void) {
     if (missed_wake_up) return wake_in_shim(t);
     if (asleep >= TICKS_STOPPED) fail_with_bug(t, "slept, and never went on");
     bool sleeps = state == 'S' && (sleeps_in_send(t) || ++asleep >= TICKS_ASLEEP || sleeps_in_write);
-    bool spins =
-        state == 'R' && ((t->is_sliced && spin_limit < max_computation() && cpu - last_cpu > SLICE) || is_spinning());
+    bool spins = state == 'R'
+                 && ((t->is_sliced && spin_limit < max_computation() && cpu - last_cpu > SLICE)
+                     || spins_for_held_thread(t, cpu) || is_spinning());
     int probe_length = state == 'R' ? probe_length_due(t, cpu) : 0;
     // Preemption makes the run irreproducible, so the longest search comes before it.
     if (spins && !t->is_sliced) probe_length = MAX_CYCLE_LENGTH;

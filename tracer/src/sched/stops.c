@@ -15,6 +15,7 @@
 #include "patch/fault_handler.h"
 #include "patch/instructions.h"
 #include "races/follow.h"
+#include "races/preemption.h"
 #include "sched/busy_wait.h"
 #include "sched/crashes.h"
 #include "sched/exec.h"
@@ -157,11 +158,22 @@ static void preempt(struct thread *t) {
     t->is_sliced = true;
 }
 
+// Lets a thread that spins for a held one wait until that has run. The run now depends on where it was interrupted.
+static void wait_for_held_thread(struct thread *t, nanos end_of_hold) {
+    log_line("thread %d spins while another one is held", t->tid);
+    counters.spins_for_held_threads++;
+    note_cause(&cause_of_spin, t, NO_SYSCALL);
+    t->is_after_syscall = false;
+    block_thread(t, WAIT_PREEMPTED, (end_of_hold > shared->now ? end_of_hold : shared->now) + 1);
+}
+
 // Handles a thread that was interrupted while it computed or busy-waited, outside a syscall.
 static void on_long_computation(struct thread *t) {
     if (t->probe_length && park_if_busy_waiting(t, t->probe_length) != PROBE_NO_CYCLE) return;
-    if (t->is_spinning && !is_stopped_in_shim(t)) preempt(t);
-    else continue_thread(t, 0);
+    if (!t->is_spinning || is_stopped_in_shim(t)) return continue_thread(t, 0);
+    nanos end_of_hold = end_of_sibling_hold(t);
+    if (end_of_hold) wait_for_held_thread(t, end_of_hold);
+    else preempt(t);
 }
 
 // Handles the stop after progress.c has interrupted a thread that made no progress.

@@ -22,6 +22,10 @@ final class TracedNodeEvents {
             "asked for something that Glomers does not simulate, such as the timestamps of packets or the table in"
                     + " /proc/net/tcp, so another run with the same seed may differ";
 
+    private static final String SPUN_FOR_HELD_THREAD =
+            "kept computing while one of its threads was preempted, probably to wait for it. Glomers interrupted that, so"
+                    + " another run with the same seed may differ";
+
     private final TracedProgram program;
     private final NodeLife life;
     private final ProcessReport report;
@@ -110,6 +114,7 @@ final class TracedNodeEvents {
             }
             case REAL_CONNECTION -> program.observers().sockets().noteRealTime(where);
             case SLEPT_IN_KERNEL -> life.warn(new Sentences(SLEPT_IN_KERNEL, "", where));
+            case SPUN_FOR_HELD_THREAD -> life.warn(new Sentences(SPUN_FOR_HELD_THREAD, "", where));
             case REAL_STATE -> life.warn(new Sentences(REAL_STATE, "", where));
         }
     }

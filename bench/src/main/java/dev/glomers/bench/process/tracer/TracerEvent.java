@@ -94,6 +94,8 @@ sealed interface TracerEvent {
         SLEPT_IN_KERNEL,
         /** A thread has computed for seconds while no virtual time passed, and was preempted. */
         BUSY_LOOP,
+        /** A thread has computed while another one was held by a preemption, and was made to wait for that one. */
+        SPUN_FOR_HELD_THREAD,
         /** The node has connected to a program that runs in real time. */
         REAL_CONNECTION,
         /** A program has learned something about this machine that differs between runs. */

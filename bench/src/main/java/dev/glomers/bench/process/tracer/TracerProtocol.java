@@ -204,6 +204,7 @@ final class TracerProtocol {
         return switch (word) {
             case "sleep" -> TracerEvent.Nondeterminism.SLEPT_IN_KERNEL;
             case "loop" -> TracerEvent.Nondeterminism.BUSY_LOOP;
+            case "spin" -> TracerEvent.Nondeterminism.SPUN_FOR_HELD_THREAD;
             case "connection" -> TracerEvent.Nondeterminism.REAL_CONNECTION;
             case "state" -> TracerEvent.Nondeterminism.REAL_STATE;
             default -> throw new IllegalArgumentException("unknown kind of nondeterminism");

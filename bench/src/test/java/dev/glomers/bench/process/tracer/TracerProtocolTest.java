@@ -62,6 +62,7 @@ final class TracerProtocolTest {
         assertEquals(new TracerEvent.WritesFiles(), parsed("writes"));
         assertEquals(new TracerEvent.CpuTime(9, 8), parsed("cpu 9 8"));
         assertEquals(TracerEvent.Nondeterminism.SLEPT_IN_KERNEL, parsed("doubt sleep"));
+        assertEquals(TracerEvent.Nondeterminism.SPUN_FOR_HELD_THREAD, parsed("doubt spin"));
         assertEquals(TracerEvent.Nondeterminism.REAL_STATE, parsed("doubt state"));
         assertEquals(TracerEvent.Nondeterminism.BUSY_LOOP, parsed("doubt loop"));
         assertEquals(TracerEvent.Nondeterminism.REAL_CONNECTION, parsed("doubt connection"));
