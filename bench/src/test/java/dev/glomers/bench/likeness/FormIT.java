@@ -17,10 +17,11 @@ import org.junit.jupiter.api.Test;
 
 /**
  * results.edn of the bench has the keys of Maelstrom's, with the same kinds of values, and only {@code :bench} more,
- * and the counts of faults that our patch also gives Maelstrom.
+ * and the counts of faults and of requests to services, which Glomers also has for a test on Maelstrom.
  */
 class FormIT {
     private static final int SEEDS = 5;
+    private static final List<String> OUR_KEYS = List.of(":bench ", ":net :faults ", ":net :services ");
 
     @Test
     void theResultsOfTheBenchHaveTheFormOfTheRealOnes() throws IOException {
@@ -63,7 +64,7 @@ class FormIT {
             Outcome.Judged judged = (Outcome.Judged) outcome;
             forms.addAll(Form.of(Edn.read(Edn.pretty(judged.verdict().toEdn()))));
         });
-        forms.removeIf(line -> line.startsWith(":bench ") || line.startsWith(":net :faults "));
+        forms.removeIf(line -> OUR_KEYS.stream().anyMatch(line::startsWith));
         return forms;
     }
 }
