@@ -2,8 +2,6 @@ package dev.glomers.bench.sim;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * The rules of time and threads that both engines apply, so that a node in virtual time meets what it would meet on the
@@ -54,17 +52,18 @@ public final class EngineRules {
 
     /** The options that give the constants to Maelstrom's JVM, where {@code rules.clj} reads them. */
     public static List<String> patchOptions() {
-        Map<String, Number> constants = new TreeMap<>(Map.of(
-                "min-hop-nanos", MIN_HOP_NANOS,
-                "mean-extra-hop-nanos", MEAN_EXTRA_HOP_NANOS,
-                "block-bytes", BLOCK_BYTES,
-                "early-read-share", EARLY_READ_SHARE,
-                "late-read-share", LATE_READ_SHARE,
-                "wake-up-nanos", WAKE_UP_NANOS,
-                "after-init-nanos", AFTER_INIT_NANOS));
-        return constants.entrySet().stream()
-                .map(constant -> "-Dglomers.rules." + constant.getKey() + "=" + constant.getValue())
-                .toList();
+        return List.of(
+                option("after-init-nanos", AFTER_INIT_NANOS),
+                option("block-bytes", BLOCK_BYTES),
+                option("early-read-share", EARLY_READ_SHARE),
+                option("late-read-share", LATE_READ_SHARE),
+                option("mean-extra-hop-nanos", MEAN_EXTRA_HOP_NANOS),
+                option("min-hop-nanos", MIN_HOP_NANOS),
+                option("wake-up-nanos", WAKE_UP_NANOS));
+    }
+
+    private static String option(String name, Number value) {
+        return "-Dglomers.rules." + name + "=" + value;
     }
 
     /**

@@ -23,15 +23,18 @@ final class TracerTest {
         HarnessOutcome ended = new HarnessOutcome.Failed("none");
 
         tracer.run(7, (outer, freeOuter) -> {
-            assertEquals(List.of("/virtual-time", "-y", "-s", "7", "-p", "0", "-r", "store/virtual-time.json"), outer);
+            assertEquals(command("-s 7 -p 0 -r store/virtual-time.json"), outer);
             return tracer.run(8, (inner, freeInner) -> {
-                assertEquals(
-                        List.of("/virtual-time", "-y", "-s", "8", "-p", "1", "-r", "store/virtual-time.json"), inner);
+                assertEquals(command("-s 8 -p 1 -r store/virtual-time.json"), inner);
                 return ended;
             });
         });
 
         assertSame(ended, tracer.run(9, (next, freeNext) -> ended));
+    }
+
+    private static List<String> command(String options) {
+        return List.of(("/virtual-time " + String.join(" ", Tracer.RULES) + " " + options).split(" "));
     }
 
     @Test
