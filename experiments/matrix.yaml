@@ -1,4 +1,4 @@
-# Broadcast at each node count and latency under each nemesis, its designs side by side, two other workloads, and then each
+# Broadcast under each nemesis, the curves of latency and node count, the designs of broadcast side by side, and then each
 # family of challenges under each fault. Repeats tell an effect from noise. Maelstrom can run every test, too.
 question: What do node count, latency and each fault cost? Gossip, relays, a tree or epochs?
 
@@ -20,7 +20,22 @@ cases:
       node-count: [3, 5, 7]
       nemesis: &each-nemesis [none, partition, partition-one-way, loss, duplicate, slow, pause, kill]
     expectations: {lost-count: "= 0"}
-    report: {metrics: [stable-latency.p95], by: nemesis}
+    report: {metrics: [stable-latency.p95, op-latency.p95, served-fraction], by: nemesis}
+
+  # The curve of the latency. Maelstrom gives each key of lin-kv two clients per node, so 3 and 5 nodes have 5 and 3 keys at a time.
+  - name: lin-kv
+    workload: lin-kv
+    # Clients wait for 1 s, and a write takes 0.6 s at the highest latency. That leaves little time to wait for an election.
+    node: {program: lin-kv, args: {strategy: raft, leader-timeout: 250ms}}
+    matrix: {node-count: [3, 5], latency: [10, 40, 70, 100], nemesis: [none]}
+    report: {metrics: [op-latency.p50], by: latency}
+
+  # The curve of the node count.
+  - name: g-counter
+    workload: g-counter
+    node: {program: g-counter, args: {strategy: crdt}}
+    matrix: {node-count: [3, 5, 7, 9], nemesis: [none]}
+    report: {metrics: [msgs-per-op], by: node-count}
 
   # Delta gossip, without and with relays, against a tree and epochs, up to the 25 nodes and at the latency of the challenges 3d and 3e.
   - name: designs
@@ -56,19 +71,6 @@ cases:
     options: {nemesis-timing: clock}
     matrix: {node-count: [5], latency: [100], nemesis: [partition]}
     expectations: {lost-count: "= 0"}
-
-  # Maelstrom gives each key of lin-kv two clients per node. So 3 and 7 nodes have 5 and 2 keys at a time, and
-  # 7 nodes use 28 of the clients.
-  - name: lin-kv
-    workload: lin-kv
-    # Clients wait for 1 s, and a write takes 0.6 s at the highest latency. That leaves little time to wait for an election.
-    node: {program: lin-kv, args: {strategy: raft, leader-timeout: 250ms}}
-    report: {metrics: [op-latency.p50], by: latency}
-
-  - name: g-counter
-    workload: g-counter
-    node: {program: g-counter, args: {strategy: crdt}}
-    report: {metrics: [msgs-per-op], by: node-count}
 
   # Six designs that survive all seven faults. All but the first exchange messages, so the network's faults reach them.
   - &faults

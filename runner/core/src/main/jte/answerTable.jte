@@ -1,27 +1,23 @@
+@import dev.glomers.runner.archive.Metric
 @import dev.glomers.runner.report.answer.AnswerTable
 @param AnswerTable table
-@for(AnswerTable part : table.parts())
-<div class="scroll" tabindex="0" role="region" aria-label="${String.join(", ", part.headings())}">
-<table class="side-by-side${part.columns().size() > 4 ? " crowded" : ""}">
-<thead><tr><td rowspan="${part.hasSubheadings() ? 2 : 1}"></td>
-@for(String heading : part.headings())
-<th scope="col" colspan="${part.subheadings().size()}">${heading}</th>
-@endfor
-</tr>
-@if(part.hasSubheadings())
-<tr>@for(String heading : part.headings())@for(String below : part.subheadings())<th scope="col">${below}</th>@endfor@endfor</tr>
+@param Metric metric
+!{double largest = table.largest();}
+@for(var part : table.parts())
+<table class="shaded">
+<caption>${table.headings().get(0)}</caption>
+@if(table.subheadings().size() > 1)
+<thead><tr><td></td>@for(int column : part)<th scope="col">@for(String value : table.subheadings().get(column).split("(?<=, )", -1))<div>${value}</div>@endfor</th>@endfor</tr></thead>
 @endif
-</thead>
 <tbody>
-@for(AnswerTable.Row row : part.rows())
-<tr><th scope="row" class="${row.mark().label()}"><div>${row.text()}</div></th>
-@for(AnswerTable.Entry entry : row.entries())
-<td class="${entry.isBest() ? "best" : entry.mark().label()}"><span>${entry.text()}</span>@if(!entry.ratio().isEmpty()) <small>${entry.ratio()}</small>@endif</td>
-@endfor
+@for(AnswerTable.Row row : table.rows())
+<tr><th scope="row" class="${row.mark().label()}">${row.text()}</th>
+@for(int column : part)!{AnswerTable.Entry entry = row.entries().get(column);}<td class="${entry.mark().label()}" style="--shade:${entry.shade(largest, metric)}%"><span>${entry.text()}</span>@if(!entry.remark().isEmpty()) <small>${entry.remark()}</small>@endif</td>@endfor
 </tr>
 @endfor
 </tbody>
 </table>
-</div>
 @endfor
-<p class="quiet">${table.noteWithBold()}</p>
+@if(!table.note().isEmpty())
+<p class="quiet">${table.note()}</p>
+@endif

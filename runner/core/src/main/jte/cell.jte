@@ -31,7 +31,7 @@
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'self' file: 'unsafe-inline'; script-src 'self' file:; img-src 'self' file: data:">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'self' file: 'unsafe-inline'; script-src 'self' file:; img-src 'self' file: data:; frame-src 'self' file:">
 <meta name="color-scheme" content="light dark">
 <title>${page.label()}: ${manifest.experiment()} ${manifest.runId()}</title>
 <link rel="stylesheet" href="../../report-files/cell.css">
@@ -53,18 +53,35 @@
 </nav>
 <section class="answer" id="verdict">
 <h1><b class="sign ${mark.label()}">${mark.sign()}</b> ${page.label()}</h1>
-<p class="headline">${CellPage.verdict(cell)}</p>
+@if(page.beginsWithCause())
+<p class="trouble cause">${page.explanation()}</p>
+@endif
+@if(!drawings.isEmpty())
+<div id="wrong">
+<figure class="drawing">
+<a href="${drawings.get(0).page()}"><img src="${drawings.get(0).picture()}" alt="${drawings.get(0).meaning()}"></a>
+</figure>
+<ul>
+@for(CellFiles.Drawing drawing : drawings)
+<li><a href="${drawing.page()}">${drawing.meaning()}</a></li>
+@endfor
+</ul>
+</div>
+@elseif(page.picture() != null)
+<iframe class="messages" src="${page.picture()}" sandbox="allow-scripts" title="The messages around the failure"></iframe>
+@endif
+@if(page.picture() != null)
+<p><a href="${page.picture()}">See where it went wrong</a> <span class="quiet">in a window of its own, with all messages</span></p>
+@endif
+<p class="${page.beginsWithCause() ? null : "headline"}">${CellPage.verdict(cell)}</p>
 @if(cell.basis() != null)
 <p>${cell.basisInWords()}</p>
 @endif
-@if(!page.explanation().isEmpty())
+@if(!page.beginsWithCause() && !page.explanation().isEmpty())
 <p class="trouble">${page.explanation()}</p>
 @endif
 @if(!page.listing().isEmpty())
 <pre>${page.listing()}</pre>
-@endif
-@if(page.picture() != null)
-<p class="trouble"><a href="${page.picture()}">See where it went wrong</a></p>
 @endif
 @for(String warning : page.warnings())
 <p class="trouble">warning: ${warning}</p>
@@ -83,20 +100,6 @@
 </div>
 @endif
 </section>
-
-@if(!drawings.isEmpty())
-<section id="wrong">
-<h2>What is wrong</h2>
-<figure class="drawing">
-<a href="${drawings.get(0).page()}"><img src="${drawings.get(0).picture()}" alt="${drawings.get(0).meaning()}"></a>
-</figure>
-<ul>
-@for(CellFiles.Drawing drawing : drawings)
-<li><a href="${drawing.page()}">${drawing.meaning()}</a></li>
-@endfor
-</ul>
-</section>
-@endif
 
 @if(!page.detail().lastWords().isEmpty())
 <section id="last-words">

@@ -1,9 +1,20 @@
 @import dev.glomers.runner.report.ArchiveReport
+@import dev.glomers.runner.report.Page
 @import dev.glomers.runner.report.index.Highlight
 @param Highlight highlight
+!{var finding = highlight.finding().orElse(null);}
 <div class="highlight">
-@for(String sentence : highlight.sentences())
-<p>${sentence}</p>
+<div>
+@for(String sentence : highlight.answer().failures())
+<p class="claim">${sentence}</p>
 @endfor
-<p class="quiet">From @if(!highlight.name().isEmpty())${highlight.name()} in @endif<a href="${highlight.run().link().isEmpty() ? null : highlight.run().link()}">the run on ${highlight.run().harness()}, ${ArchiveReport.date(highlight.run().summary().start())}</a></p>
+@if(finding != null)
+<p class="claim">@template.claim(sentence = finding.sentence())</p>
+<p>${finding.qualifications()}</p>
+@endif
+<p class="quiet">From @if(!highlight.answer().name().isEmpty())${highlight.answer().name()} in @endif<a href="${highlight.run().link().isEmpty() ? null : highlight.run().link()}">the run on ${highlight.run().harness()}, ${ArchiveReport.date(highlight.run().summary().start())}</a></p>
+</div>
+@if(finding != null)
+<div class="chart">$unsafe{Page.chart(finding).html()}</div>
+@endif
 </div>

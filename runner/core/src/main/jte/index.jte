@@ -1,3 +1,4 @@
+@import dev.glomers.checkers.drawing.Chart
 @import dev.glomers.checkers.text.UnitFormat
 @import dev.glomers.runner.archive.HarnessKind
 @import dev.glomers.runner.archive.HuntManifest.HuntOutcome
@@ -13,6 +14,7 @@
 <button type="button" id="theme" hidden>theme: auto</button>
 </header>
 <main>
+$unsafe{Chart.shapes()}
 <section class="answer">
 <h1>${page.title().isEmpty() ? "No runs yet" : page.title()}</h1>
 <p class="about">Glomers tests distributed systems under faults, on Maelstrom or its simulator. These are the results of each experiment.</p>

@@ -26,17 +26,18 @@
 </header>
 <main>
 $unsafe{Chart.shapes()}
-<section class="answer">
+<section class="answer${page.findings().isEmpty() ? "" : " before-findings"}">
 <h1>${manifest.question()}</h1>
 <div class="verdict">
 <p class="headline"><b class="sign ${page.answer().mark().label()}">${page.answer().mark().sign()}</b> ${page.answer().headline()}</p>
 <nav aria-label="parts of the report">@if(page.grid() != null || !page.faults().rows().isEmpty())<a href="${page.grid() != null ? "#verdicts" : "#faults"}">Faults</a> @endif<a href="#cells">All tests</a> <a href="../../index.html#of-${manifest.experiment()}">History</a> <a href="cells.csv">cells.csv</a>@if(!page.effects().isEmpty()) <a href="effects.csv">effects.csv</a>@endif</nav>
 </div>
-@if(!page.hasOneTable())
-<p class="setup quiet">${page.setupWithFaults()}</p>
+<p class="setup quiet">${page.setup()}</p>
+@if(!page.faults().schedules().sentence().isEmpty())
+<p class="remark">${page.faults().schedules().sentence()}</p>
 @endif
 @for(String sentence : page.answer().sentences())
-<p class="finding">${sentence}</p>
+<p class="remark">${sentence}</p>
 @endfor
 @if(!page.answer().failures().isEmpty())
 <ul class="failures">
@@ -49,7 +50,7 @@ $unsafe{Chart.shapes()}
 </ul>
 @endif
 @if(!page.answer().misses().isEmpty())
-<details class="misses" open="${!page.areMissesInTable() && page.answer().misses().size() + page.answer().failures().size() <= RunConclusion.MAX_LINES}">
+<details class="misses" open="${!page.areMissesInAnswer() && page.answer().misses().size() + page.answer().failures().size() <= RunConclusion.MAX_LINES}">
 <summary>Missed expectations: ${page.answer().misses().size()}</summary>
 <ul>
 @for(MissedExpectation miss : page.answer().misses())

@@ -4,6 +4,7 @@
 @import dev.glomers.runner.archive.RunManifest.PublishedRecord
 @import dev.glomers.runner.report.format.CheckedExpectation
 @import dev.glomers.runner.report.answer.CaseAnswer
+@import dev.glomers.runner.report.answer.Finding
 @import dev.glomers.runner.report.FailedTests
 @import dev.glomers.runner.report.FaultTable
 @import dev.glomers.runner.report.RunConclusion
@@ -25,7 +26,7 @@
 
 **${page.answer().mark().sign()} ${page.answer().headline()}**@for(String sentence : page.answer().sentences()) ${sentence}@endfor
 
-${page.setupWithFaults()}
+${(page.setup() + ". " + page.faults().schedules().sentence()).strip()}
 
 @for(FailedTests failed : page.answer().firstFailures())
 ${failed.mark().sign()} **${failed.label()}**: ${failed.words()}
@@ -35,7 +36,7 @@ ${failed.mark().sign()} **${failed.label()}**: ${failed.words()}
 ${page.answer().furtherFailures()}
 
 @endif
-@if(!misses.isEmpty() && !page.areMissesInTable())
+@if(!misses.isEmpty() && !page.areMissesInAnswer())
 Missed:
 
 @for(MissedExpectation miss : misses.subList(0, Math.min(RunConclusion.MAX_LINES, misses.size())))
@@ -68,15 +69,23 @@ Warnings about the experiment:
 ${page.setupOf(answer)}
 
 @endif
-@template.answer(answer = answer)
-
-![${page.chart(answer).title()}]($unsafe{page.chartFile(answer)})
-
-@endfor
-@if(!page.comparisonsOfCases().isEmpty())
-A dot is one test, and a curve joins means.
+@if(!answer.failures().isEmpty())
+**$unsafe{Markdown.prose(String.join(" ", answer.failures()))}**
 
 @endif
+@for(Finding finding : answer.findings())
+@template.finding(finding = finding)
+
+![${Page.chart(finding).title()}]($unsafe{page.chartFile(finding)})
+
+@template.table(table = finding.table().isLarge() ? finding.briefTable() : finding.table())
+
+@if(!finding.notes().isEmpty())
+$unsafe{Markdown.prose(String.join(" ", finding.notes()))}
+
+@endif
+@endfor
+@endfor
 @if(!beginsWithOverview)
 @template.overviews(page = page)
 @endif

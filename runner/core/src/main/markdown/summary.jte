@@ -4,6 +4,9 @@
 @import dev.glomers.runner.report.Page
 @import dev.glomers.runner.report.RunWarnings
 @import dev.glomers.runner.report.answer.Answer
+@import dev.glomers.runner.report.answer.Finding
+@import dev.glomers.runner.report.answer.Overview
+@import dev.glomers.runner.report.format.Markdown
 @import java.util.List
 @param Page page
 !{var manifest = page.run().manifest();}
@@ -19,8 +22,20 @@ ${manifest.question()}
 #### ${answer.name()}
 
 @endif
-@template.answer(answer = answer)
+@if(!answer.failures().isEmpty())
+**$unsafe{Markdown.prose(String.join(" ", answer.failures()))}**
 
+@endif
+@if(answer instanceof Overview overview)
+@template.table(table = overview.table())
+
+@endif
+@for(Finding finding : answer.findings())
+@template.finding(finding = finding)
+
+@template.table(table = finding.table().isLarge() ? finding.briefTable() : finding.table())
+
+@endfor
 @endfor
 @if(page.nodes() != null)
 @template.nodes(nodes = page.nodes(), mostRows = 50, isLinked = false)

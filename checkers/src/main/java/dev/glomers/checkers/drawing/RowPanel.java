@@ -20,7 +20,7 @@ public record RowPanel(String title, Axis axis, List<Row> rows, int roomForLabel
     /** The distance from the line of a high row up to the baseline of its label. */
     private static final int ABOVE = 14;
 
-    private static final double WIDEST_AT_LEFT = 110;
+    private static final double WIDEST_AT_LEFT = 125;
 
     private static final double MAX_NAME_WIDTH = 170;
 

@@ -61,6 +61,7 @@ final class ExplorerIT {
                             "" + seed))
                     .seeded(seed)
                     .with(Metric.MSGS_PER_OP, factor * nodes * (test < 12 ? 1 : 2) + 0.1 * (seed - 1))
+                    .with(Metric.STABLE_P50, 70 + seed)
                     .with(Metric.STABLE_MAX, isCut ? 100 + 100 * seed : 100)
                     .expectBelow(Metric.MSGS_PER_OP, 25, "< 25"));
         }
@@ -90,7 +91,7 @@ final class ExplorerIT {
     }
 
     @Test
-    void aChoiceShowsMeansWithIntervalsAndJudgementsAndItsAddressRestoresIt() {
+    void aChoiceShowsMeansWithIntervalsAndRatiosAndItsAddressRestoresIt() {
         browser.open(report, 1280);
         choose("by", "node-count");
         assertEquals(List.of("5 ± 0.25", "10 ± 0.25 2 ×"), firstColumn());
@@ -99,7 +100,7 @@ final class ExplorerIT {
         choose("metric", "stable-latency.max");
         URI address = URI.create(browser.address());
         browser.open(URI.create("data:,"), 1280).open(address, 1280);
-        assertEquals(List.of("100 ± 0", "200 ± 250 2 ×?"), firstColumn());
+        assertEquals(List.of("100 ± 0", "200 ± 250 2 ×"), firstColumn());
     }
 
     @Test
@@ -164,9 +165,21 @@ final class ExplorerIT {
         String page = Files.readString(report).replace("<script>", "<script type=text/plain>");
         browser.open(Files.writeString(report.resolveSibling("plain.html"), page), 1280);
 
-        assertTrue(browser.texts("#overview .finding").get(0).startsWith("star has the fewest messages"));
-        assertEquals(8, browser.all(".numbers tbody td").size());
-        assertEquals(24, browser.all(".explorer .plot use").size());
+        assertTrue(browser.texts("#overview .claim").get(0).startsWith("star has the fewest messages"));
+        assertEquals(10, browser.all(".finding:first-of-type .numbers tbody td").size());
+        assertEquals(10, browser.all(".finding:first-of-type .plot use").size());
+    }
+
+    @Test
+    void theLinkOfAFindingOpensTheExplorerAtItsMetricWithItsTable() throws InterruptedException {
+        browser.open(URI.create("data:,"), 1280).open(report, 1280);
+        browser.all(".finding footer a").get(1).click();
+
+        browser.await(
+                "the table of the second metric", () -> !firstColumn().get(0).startsWith("5 ±"));
+        assertEquals(
+                "stable-latency.p50",
+                browser.the(".explorer select[name='metric']").getDomProperty("value"));
     }
 
     @Test

@@ -33,7 +33,7 @@ final class ReadmeInBrowserIT {
 
         try (Browser browser = Browser.start()) {
             browser.open(report, 1280);
-            String shown = browser.texts("h1, .finding, .side-by-side tr").stream()
+            String shown = browser.texts("h1, .finding > p, .shaded tr").stream()
                     .map(text -> text.strip().replaceAll("\\s+", " ") + "\n")
                     .collect(joining());
             Golden.check("readme-report.txt", Files.writeString(directory.resolve("shown.txt"), shown));

@@ -179,13 +179,17 @@ final class ReportInBrowserIT {
     }
 
     @Test
-    void theExplorerStandsBesideTheTable() {
-        report(broadcast, 1280);
-        var table = browser.the(".numbers table").getRect();
-        var chart = browser.the(".explorer").getRect();
-        assertTrue(chart.getX() >= table.getX() + table.getWidth());
-        assertTrue(chart.getY() < table.getY() + table.getHeight());
+    void theChartOfAFindingStandsBesideItsTableBelowTheBoldestLine() {
+        report(repeats, 1280);
+        var chart = browser.the(".finding .chart").getRect();
+        var table = browser.the(".finding table").getRect();
+        assertTrue(table.getX() >= chart.getX() + chart.getWidth());
         assertTrue(chart.getWidth() > 450, () -> chart.getWidth() + " px");
+        assertEquals(
+                true,
+                browser.script(
+                        "const size = name => parseFloat(getComputedStyle(document.querySelector(name)).fontSize);"
+                                + "return size('.claim') > Math.max(size('h1'), size('.headline'))"));
     }
 
     @ParameterizedTest
@@ -200,10 +204,10 @@ final class ReportInBrowserIT {
 
     @Test
     void theChartIsOnTheFirstScreenAndTheFaultsAndTheTestsFollow() {
-        var chart = report(repeats, 1280).the(".explorer svg").getRect();
+        var chart = report(repeats, 1280).the(".finding .plot").getRect();
         assertTrue(chart.getY() < 600, () -> chart.getY() + " px");
         // Four failures and a warning come before this chart.
-        assertTrue(report(broadcast, 1280).the(".explorer svg").getRect().getY() < 750);
+        assertTrue(report(broadcast, 1280).the(".finding .plot").getRect().getY() < 750);
         assertEquals(
                 List.of("overview", "faults", "schedules", "tests"),
                 browser.script("return [...document.querySelectorAll('section[id]')].slice(0, 4).map(it => it.id)"));
@@ -338,6 +342,11 @@ final class ReportInBrowserIT {
         page.picture(name + "-" + width + "-" + scheme);
         long scrolled = (Long) page.script("return document.documentElement.scrollWidth");
         assertTrue(scrolled <= width, () -> name + " is " + scrolled + " px wide in " + width);
+        assertEquals(
+                0L,
+                page.script("return [...document.querySelectorAll('.shaded')]"
+                        + ".filter(table => table.offsetWidth > table.parentNode.clientWidth + 1).length"),
+                () -> name + " has a table that is too wide");
         assertEquals(
                 0L,
                 page.script("return [...document.querySelectorAll('.plot')]"

@@ -78,7 +78,7 @@ final class FaultGridIT {
         assertFalse(markdown.contains("\n## known\n"), markdown);
         String page = Files.readString(run.resolve("report.html"));
         assertTrue(page.contains("<a class=\"chip expected\" href=\"cells/known,nemesis=duplicate/cell.html\">"));
-        assertTrue(page.contains("<summary>sizes "), "the case with two axes has its own table");
+        assertTrue(page.contains("<h2>sizes "), "the case with two axes has its own table");
         assertFalse(page.contains("<ol class=\"cases\">"), "cards would repeat its table");
     }
 

@@ -63,18 +63,18 @@ final class NamedComparisonIT {
     @Test
     void theKeyChoosesTheAnswerThePrintedCommandSettlesItAndFlagsChooseAnother() throws IOException {
         Printed first = run(1, "100ms");
-        assertEverywhere("From 10 to 200 ms of latency, the maximum stable latency may have risen", first);
+        assertEverywhere("the maximum stable latency appears to rise", first);
 
         Matcher command = Pattern.compile("run --resume \\S+ --repeats 5")
                 .matcher(first.out().replace("\\\n", ""));
         assertTrue(command.find(), first::toString);
         Printed resumed = Printed.asTyped(List.of(command.group().split(" ", -1)));
         assertEquals(0, resumed.exitCode(), resumed::toString);
-        assertEverywhere("the maximum stable latency rose", glomers("show", "x"));
+        assertEverywhere("the maximum stable latency rises", glomers("show", "x"));
 
         glomers("report", "x", "--metric=msgs-per-op", "--by=node-count");
         assertEverywhere(
-                "From 3 to 6 nodes, the messages per operation rose",
+                "As the node count goes from 3 to 6, the number of messages per operation rises",
                 glomers("show", "x", "--metric=msgs-per-op", "--by=node-count"));
         assertSays("an axis of this run: ", glomers("show", "x", "--by=nemesis").err());
         assertSays("found no two runs", glomers("show", "x", "--by=run").err());

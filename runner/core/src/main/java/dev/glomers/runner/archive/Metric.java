@@ -110,6 +110,31 @@ public enum Metric {
         return words;
     }
 
+    /** The name as the subject of a verb in the singular: {@code number of messages per operation}. */
+    public String quantity() {
+        return isPlural() ? "number of " + words : words;
+    }
+
+    /** Whether {@link #words} names things that are counted, of which there are fewer and not less. */
+    public boolean isPlural() {
+        return this == MSGS_PER_OP
+                || this == MSGS_PER_OP_ALL
+                || unit == Unit.COUNT && this != STALE_COUNT && !countsViolations();
+    }
+
+    /** Whether any value above 0 proves a failure. */
+    public boolean countsViolations() {
+        return this == LOST_COUNT || this == DUPLICATED_COUNT;
+    }
+
+    /** Whether the metric is a latency of requests, which leaves out those without a response. */
+    public boolean isResponseTime() {
+        return switch (this) {
+            case OP_P50, OP_P95, OP_P99, OP_MAX, READ_P50, READ_P99, WRITE_P50, WRITE_P99 -> true;
+            default -> false;
+        };
+    }
+
     public Unit unit() {
         return unit;
     }

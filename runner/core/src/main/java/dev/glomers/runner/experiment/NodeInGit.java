@@ -6,6 +6,7 @@ import dev.glomers.runner.programs.jvm.JavaCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -96,6 +97,13 @@ public record NodeInGit(Cell cell, NodeSpec.Command command, NodeSetup setup, St
 
     public Optional<String> commit(String revision) {
         return Git.commit(folder(), revision);
+    }
+
+    /** The commits after the first one up to the last one, the oldest first. A merge stands for the commits that it brings. */
+    public List<String> commitsBetween(String first, String last) {
+        return Git.ask(folder(), "rev-list", "--reverse", "--first-parent", first + ".." + last, "--").stream()
+                .flatMap(String::lines)
+                .toList();
     }
 
     /** The cell with the node of a revision, which has the name that the user wrote. */

@@ -13,6 +13,7 @@ import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.OutputFile;
 import dev.glomers.runner.archive.PackedCells;
+import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunSummary;
 import dev.glomers.runner.archive.RunTable;
 import dev.glomers.runner.report.format.Numbers;
@@ -225,6 +226,9 @@ public record ArchiveReport(
             remarks.add(missed == 0 ? "" : UnitFormat.count(missed) + " missed");
         }
         remarks.add(ProvenanceLines.label(run.summary().provenance()));
+        ProvenanceLines.ofCommit(run.summary().provenance(), RunManifest.SUBJECT)
+                .map(SafeText::visible)
+                .ifPresent(remarks::add);
         remarks.removeIf(String::isEmpty);
         String name =
                 Archive.experimentOf(run.directory()) + "/" + run.directory().getFileName();

@@ -99,6 +99,11 @@ public record CellPage(
         return SafeText.at(Listing.without(cell.explanation()), MAX_TEXT_LENGTH);
     }
 
+    /** Whether the nodes went wrong, and the page knows why. */
+    public boolean beginsWithCause() {
+        return cell.showsBrokenNodes() && !explanation().isEmpty();
+    }
+
     /** The part of the explanation that needs a fixed-width font. */
     public String listing() {
         return SafeText.at(String.join("\n", Listing.in(cell.explanation())), 2 * MAX_TEXT_LENGTH);

@@ -13,8 +13,12 @@ import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.report.format.SafeText;
 import dev.glomers.runner.report.format.StatusMark;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * The tests of one program in one case that failed in the same way, whether or not the experiment expects that.
@@ -25,7 +29,7 @@ import java.util.Optional;
 public record FailedTests(String label, List<CellRecord> cells, long total) {
     private static final int MAX_REASON_LENGTH = 160;
 
-    /** Unexpected failures come first. */
+    /** Unexpected failures come first, and among them different kinds before repetitions. */
     public static List<FailedTests> of(List<CellRecord> all) {
         List<FailedTests> failures = new ArrayList<>();
         for (List<CellRecord> ofCase : CellGroup.by(all, CellRecord::name).values()) {
@@ -44,8 +48,21 @@ public record FailedTests(String label, List<CellRecord> cells, long total) {
                         .forEach(alike -> failures.add(of(alike, ran, axes)));
             }
         }
-        failures.sort(comparing(FailedTests::isExpected));
-        return failures;
+        return differentFirst(failures, FailedTests::first).stream()
+                .sorted(comparing(FailedTests::isExpected))
+                .toList();
+    }
+
+    /** Takes turns among the workloads and statuses, so that many failures of one kind cannot crowd out another. */
+    public static <T> List<T> differentFirst(List<T> failures, Function<T, CellRecord> example) {
+        Map<List<?>, Integer> seen = new LinkedHashMap<>();
+        Map<Integer, List<T>> byTurn = new TreeMap<>();
+        for (T failure : failures) {
+            CellRecord test = example.apply(failure);
+            int turn = seen.merge(List.of(Axes.value(test, "workload"), test.status()), 1, Integer::sum);
+            byTurn.computeIfAbsent(turn, any -> new ArrayList<>()).add(failure);
+        }
+        return byTurn.values().stream().flatMap(List::stream).toList();
     }
 
     private static FailedTests of(List<CellRecord> alike, List<CellRecord> ran, List<String> axes) {
@@ -91,7 +108,8 @@ public record FailedTests(String label, List<CellRecord> cells, long total) {
         return reason.isEmpty() ? verdict : verdict + (isCommon ? " " : " In the first: ") + reason;
     }
 
-    private static String reason(CellRecord cell) {
+    /** The first sentence of the explanation, which names the cause if that is known. */
+    public static String reason(CellRecord cell) {
         String line = cell.explanation().lines().findFirst().orElse("");
         int end = line.indexOf(". ");
         return SafeText.visible(Cut.at(end < 0 ? line : line.substring(0, end + 1), MAX_REASON_LENGTH));

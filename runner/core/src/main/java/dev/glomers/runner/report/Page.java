@@ -12,10 +12,11 @@ import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.analysis.VerdictGrid;
 import dev.glomers.runner.report.answer.Answer;
 import dev.glomers.runner.report.answer.CaseAnswer;
+import dev.glomers.runner.report.answer.Finding;
 import dev.glomers.runner.report.answer.Overview;
-import dev.glomers.runner.report.chart.DotChart;
 import dev.glomers.runner.report.chart.ExplorerData;
 import dev.glomers.runner.report.chart.Figure;
+import dev.glomers.runner.report.chart.FindingChart;
 import dev.glomers.runner.report.chart.TradeoffPicture;
 import dev.glomers.runner.report.effects.EffectTable;
 import dev.glomers.runner.report.format.Markdown;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,8 +90,8 @@ public record Page(
     /** The SVG files that {@code report.md} shows, by name. */
     Map<String, String> pictures() {
         Map<String, String> files = new TreeMap<>();
-        comparisonsOfCases()
-                .forEach(answer -> files.put(chartFile(answer), chart(answer).file()));
+        findings()
+                .forEach(finding -> files.put(chartFile(finding), chart(finding).file()));
         figures.forEach(it -> files.put(it.file(), it.chart().file()));
         return files;
     }
@@ -101,15 +103,20 @@ public record Page(
                 .toList();
     }
 
-    public Chart chart(CaseAnswer comparison) {
-        return DotChart.of(comparison.summary());
+    public List<Finding> findings() {
+        return answers.stream().flatMap(it -> it.findings().stream()).toList();
     }
 
-    public String chartFile(CaseAnswer comparison) {
+    public static Chart chart(Finding finding) {
+        return new FindingChart(finding).draw();
+    }
+
+    public String chartFile(Finding finding) {
+        List<String> cases = comparisonsOfCases().stream().map(CaseAnswer::name).toList();
         return "report-%s-%s.svg"
                 .formatted(
-                        comparisonsOfCases().indexOf(comparison) + 1,
-                        comparison.summary().metrics().get(0).label());
+                        cases.indexOf(finding.summary().name()) + 1,
+                        finding.metric().label());
     }
 
     /** Whether the explorer comes after the verdicts, because the run has measurements but no comparison. */
@@ -124,15 +131,17 @@ public record Page(
     }
 
     public String explorerData() {
-        return PageData.json(ExplorerData.of(variation, comparisonsOfCases()));
+        return PageData.json(ExplorerData.of(variation));
     }
 
-    public static String explorerLink(CaseAnswer comparison) {
-        return "#case=" + URLEncoder.encode(comparison.name(), StandardCharsets.UTF_8);
-    }
-
-    public String setupWithFaults() {
-        return (setup + ". " + faults.schedules().sentence()).strip();
+    /** The address at which the explorer shows what a finding does. */
+    public static String explorerLink(Finding finding) {
+        Function<String, String> encoded = text -> URLEncoder.encode(text, StandardCharsets.UTF_8);
+        return "#case=" + encoded.apply(finding.summary().name()) + "&metric="
+                + finding.metric().label()
+                + finding.lines()
+                        .map(axis -> "&lines=" + encoded.apply(axis.name()))
+                        .orElse("");
     }
 
     public Run run() {
@@ -176,16 +185,10 @@ public record Page(
         return answers.stream().limit(1).anyMatch(Overview.class::isInstance);
     }
 
-    /** Whether one table covers the run. */
-    public boolean hasOneTable() {
-        return answers.size() == 1
-                && !beginsWithOverview()
-                && answers.get(0).name().isEmpty();
-    }
-
-    /** Whether the sentences above that table already say what was missed. They speak only of limits. */
-    public boolean areMissesInTable() {
-        return hasOneTable() && answer.misses().stream().allMatch(RunConclusion.MissedExpectation::isJudgedLimit);
+    /** Whether one answer covers the run, and its sentences already say what was missed. They speak only of limits. */
+    public boolean areMissesInAnswer() {
+        return comparisonsOfCases().stream().anyMatch(it -> it.name().isEmpty())
+                && answer.misses().stream().allMatch(RunConclusion.MissedExpectation::isJudgedLimit);
     }
 
     public String setupOf(CaseAnswer comparison) {

@@ -67,7 +67,7 @@ public record RunConclusion(
         List<FailedTests> failures = new ArrayList<>(FailedTests.of(listed));
         Overview.ofFaults(variation).ifPresent(faults -> {
             // Which faults break a design says more than the details of a failure that was expected.
-            sentences.addAll(faults.sentences());
+            sentences.addAll(faults.failures());
             failures.removeIf(failed -> failed.isExpected() && faults.cells().contains(failed.first()));
         });
         StatusMark mark = tuned.flatMap(TunedRun::best).isPresent() ? StatusMark.GOOD : verdict.mark();

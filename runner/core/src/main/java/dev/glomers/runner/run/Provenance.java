@@ -56,7 +56,7 @@ public final class Provenance {
             Optional<String> top = isNode ? Git.ask(its, "rev-parse", "--show-toplevel") : Optional.empty();
             top.filter(path -> !Path.of(path).equals(ours))
                     .flatMap(path -> commit(its))
-                    .ifPresent(commit -> facts.put(name + COMMIT, commit));
+                    .ifPresent(commit -> addCommit(facts, name, its, commit));
         });
         facts.put(RunManifest.FOLDER, WorkingDirectory.get().toString());
         String jdk = System.getProperty("java.vm.name") + " " + Runtime.version();
@@ -76,6 +76,16 @@ public final class Provenance {
     /** The name of the fact with the commit of a node. */
     public static String commitFact(NodeSetup node) {
         return NODE + node.node() + COMMIT;
+    }
+
+    /** Adds the commit of a node, and what a history needs to name and to order it without the repository. */
+    private static void addCommit(Map<String, String> facts, String node, Path directory, String commit) {
+        facts.put(node + COMMIT, commit);
+        String hash = commit.replace("-dirty", "");
+        Git.ask(directory, "log", "-1", "--no-show-signature", "--format=%s", hash, "--")
+                .ifPresent(subject -> facts.put(node + RunManifest.SUBJECT, subject));
+        Git.ask(directory, "rev-list", "--count", hash, "--")
+                .ifPresent(count -> facts.put(node + RunManifest.ANCESTORS, count));
     }
 
     /** With {@code -dirty} if files were changed. */
@@ -101,7 +111,7 @@ public final class Provenance {
             Path file = command.ownFile().orElse(setup.folder());
             boolean isFurther = !files.getOrDefault(name, file).equals(file);
             if (files.putIfAbsent(isFurther ? name + " " + file : name, file) == null && !isFurther) {
-                commit(setup.folder()).ifPresent(commit -> facts.put(name + COMMIT, commit));
+                commit(setup.folder()).ifPresent(commit -> addCommit(facts, name, setup.folder(), commit));
             }
         }
         String suffix = isBuilt ? "-sha256-as-built" : "-sha256";
@@ -118,7 +128,7 @@ public final class Provenance {
         for (NodeSetup setup : NodeSetup.toBuild(planned)) {
             setup.build()
                     .flatMap(NodeSetup.NodeBuild::revision)
-                    .ifPresent(revision -> facts.put(commitFact(setup), revision.commit()));
+                    .ifPresent(revision -> addCommit(facts, NODE + setup.node(), revision.folder(), revision.commit()));
         }
         return facts;
     }

@@ -212,7 +212,7 @@ final class ArchiveReportIT {
         runOf(SampleCells.cell("a").with(Metric.MSGS_PER_OP, 2));
 
         assertEquals(List.of("1, 50, 60, 2"), trends());
-        assertTrue(Pattern.compile("\"run\":\"[^x]{2}x[^x]\"").matcher(page()).find());
+        assertTrue(Pattern.compile("\"steps\":\"[^x]{2}x[^x]\"").matcher(page()).find());
     }
 
     @Test
@@ -248,7 +248,7 @@ final class ArchiveReportIT {
                 SampleCells.at(Map.of("strategy", "tree")).with(Metric.MSGS_PER_OP, 1),
                 SampleCells.at(Map.of("strategy", "epoch")).with(Metric.MSGS_PER_OP, 9));
 
-        String sentence = "epoch has the fewest messages per operation (1.9 against 12.7 for tree).";
+        String sentence = "epoch appears to have the fewest messages per operation: 1.9, against 12.7 for tree.";
         assertTrue(report.contains(sentence));
         assertTrue(page().contains(sentence));
 

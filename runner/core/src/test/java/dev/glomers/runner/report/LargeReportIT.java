@@ -40,7 +40,7 @@ final class LargeReportIT {
         assertEquals(
                 "How does each strategy fare over many seeds?",
                 page.select("h1").text());
-        assertFalse(page.select(".explorer svg").isEmpty(), "the page has no chart");
+        assertFalse(page.select(".finding .plot").isEmpty(), "the page has no chart");
 
         // The page's script draws the table from these columns.
         JsonNode data =

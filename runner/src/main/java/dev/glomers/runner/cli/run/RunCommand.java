@@ -111,8 +111,9 @@ public final class RunCommand extends ArchiveCommand {
     @Option(
             names = "--revision",
             paramLabel = "REVISION",
-            description = "Test your node as it was at this revision of its git repository. Your working tree"
-                    + " does not change.")
+            description =
+                    "Test your node as it was at this revision of its git repository. Your working tree"
+                            + " does not change. `A..B` makes a run of A and of each later commit up to B, and shows their history.")
     private @Nullable String revision;
 
     @Mixin
@@ -258,6 +259,11 @@ public final class RunCommand extends ArchiveCommand {
         ChosenNodes nodes = node.choose(read, selection, NodeDirectory.printer(terminal()));
         OwnNodes own = nodes.own();
         ExitCode withoutTests = nodes.fates().failure().isPresent() ? ExitCode.MISSED : ExitCode.MET;
+        if (revision != null && RevisionRange.isRange(revision)) {
+            return new RevisionRange(
+                            this, revision, inGit(selected(own.experiment()).get(0)))
+                    .run(read.name(), archive.folder());
+        }
         Experiment experiment = faults.applyTo(picked(own.experiment(), overrides), archive, spec());
         if (experiment.cells().isEmpty()) {
             terminal().text("Nothing failed when these tests last ran with this node. Without --failed, all run.");
@@ -394,11 +400,15 @@ public final class RunCommand extends ArchiveCommand {
                 .toList();
     }
 
-    private Cell at(String name, Cell cell) {
-        NodeInGit its = NodeInGit.of(cell, node.build())
+    private NodeInGit inGit(Cell cell) {
+        return NodeInGit.of(cell, node.build())
                 .orElseThrow(() -> new UserError(
                         "--revision: found no node of yours in a git repository for the configuration " + cell.id()
                                 + "\n    name one with --node ./my-node, or pick other configurations with --only"));
+    }
+
+    private Cell at(String name, Cell cell) {
+        NodeInGit its = inGit(cell);
         return its.at(
                 name, Revisions.commit("--revision", extension.commitOf(its).orElse(name), its));
     }

@@ -34,9 +34,8 @@ public record HistoryScreen(Terminal terminal, History history) {
                 .limit(MAX_CONFIGURATIONS)
                 .toList();
         AnswerTable table = table(runs, chosen.isEmpty() ? history.reportedMetrics() : chosen, configurations, steps);
-        new AnswerText(terminal, history.heading(), table, List.of(), table.rows())
-                .lines()
-                .forEach(terminal::println);
+        terminal.title(history.heading());
+        new TableText(terminal, table).print();
         if (runs.size() < history.runs().size() || configurations.size() < all.size()) {
             terminal.text(
                     "The table has %s of %s, and %s of %s. All were searched for steps."
@@ -72,19 +71,18 @@ public record HistoryScreen(Terminal terminal, History history) {
                     entries.add(new AnswerTable.Entry(
                             Numbers.figure(metric, sample.size() == 0 ? null : sample.mean(), List.of(0.0)),
                             run.hasFailed(id) ? StatusMark.ofAll(run.repeats(id)) : StatusMark.GOOD,
-                            change == null ? "" : change.brief(),
-                            false,
+                            change == null ? "" : change.ratioText(),
                             sample.size() == 0 ? 0 : sample.mean()));
                 }
             }
             rows.add(new AnswerTable.Row(
-                    run.version(), StatusMark.ofAll(run.run().cells()), entries));
+                    run.versionWithSubject(), StatusMark.ofAll(run.run().cells()), entries));
         }
         return new AnswerTable(
                 metrics.stream().map(Numbers::nameWithUnit).toList(),
                 configurations.stream().map(SafeText::visible).toList(),
                 rows,
-                "Means of the repeats. A ratio marks a step; those with ? may be chance."
+                "Means of the repeats. A ratio marks a step."
                         + rows.stream()
                                 .map(AnswerTable.Row::mark)
                                 .filter(mark -> mark != StatusMark.GOOD)

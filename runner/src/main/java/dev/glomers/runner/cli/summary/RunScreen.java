@@ -1,6 +1,7 @@
 package dev.glomers.runner.cli.summary;
 
 import static dev.glomers.runner.support.TextTable.text;
+import static java.util.stream.Collectors.toSet;
 
 import dev.glomers.bench.check.evidence.BasisText;
 import dev.glomers.bench.check.evidence.VerdictBasis;
@@ -31,17 +32,14 @@ import dev.glomers.runner.report.FailedTests;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.answer.Answer;
 import dev.glomers.runner.report.answer.CaseAnswer;
-import dev.glomers.runner.report.answer.Overview;
 import dev.glomers.runner.report.command.MoreRepeats;
 import dev.glomers.runner.report.command.NextStep;
 import dev.glomers.runner.report.command.RerunCommands;
 import dev.glomers.runner.report.command.TestHints;
 import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.report.format.StatusMark;
-import dev.glomers.runner.support.DisplayWidth;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -50,6 +48,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The last screen of a run: its question, the answer, what has failed or is in doubt, and the verdict. */
 public record RunScreen(Terminal terminal, Run run) {
@@ -61,7 +60,6 @@ public record RunScreen(Terminal terminal, Run run) {
     /** A table of verdicts with so many rows is never cut: all challenges fit, and a second program for some. */
     private static final int MAX_UNCUT_ROWS = 24;
 
-    private static final int MAX_ANSWER_ROWS = 36;
     private static final int MAX_EXPLAINED = 3;
     private static final int MAX_NAMED = 12;
 
@@ -129,13 +127,9 @@ public record RunScreen(Terminal terminal, Run run) {
     }
 
     private void printAnswers(List<? extends Answer> answers) {
-        for (Answer answer : answers) {
-            AnswerText.of(terminal, answer, Integer.MAX_VALUE).lines().forEach(terminal::println);
-            terminal.println();
-        }
-        List<String> advice = advice(answers);
-        advice.forEach(terminal::println);
-        if (!advice.isEmpty()) {
+        if (!answers.isEmpty()) {
+            new FindingsText(terminal, answers, List.of()).printAll();
+            advice(answers).forEach(terminal::println);
             terminal.println();
         }
     }
@@ -166,10 +160,6 @@ public record RunScreen(Terminal terminal, Run run) {
         });
     }
 
-    private static boolean isChosen(Answer answer) {
-        return answer instanceof CaseAnswer ofCase && ofCase.summary().isChosen();
-    }
-
     /** A solver with two programs for one challenge still asks for the verdict of each challenge, and for no comparison. */
     private boolean hasComparison() {
         return Answer.of(Variation.of(run)).stream()
@@ -182,53 +172,17 @@ public record RunScreen(Terminal terminal, Run run) {
             return tests(room);
         }
         List<Answer> answers = Answer.of(Variation.of(run));
-        List<String> lines = new ArrayList<>();
-        List<Answer> shown = new ArrayList<>();
-        for (Answer answer : answers) {
-            // The table of the first answer may scroll off the screen, since its sentences follow it.
-            int limit = shown.isEmpty() ? Integer.MAX_VALUE : isChosen(answer) ? 2 * room : room - 1;
-            if (addIfItFits(
-                            lines,
-                            limit,
-                            part -> AnswerText.of(part, answer, MAX_ANSWER_ROWS)
-                                    .lines()
-                                    .forEach(part::println))
-                    || addIfItFits(
-                            lines,
-                            isChosen(answer) || answer instanceof Overview ? Integer.MAX_VALUE : limit,
-                            part -> printSentences(part, answer))) {
-                shown.add(answer);
-            }
-        }
-        List<CellRecord> unnamed = new ArrayList<>(run.cells());
-        shown.forEach(answer -> unnamed.removeAll(Set.copyOf(answer.cells())));
-        if (!unnamed.isEmpty()) {
-            lines.add(alsoInTheReport(unnamed));
-        }
-        lines.addAll(advice(shown));
-        return lines;
-    }
-
-    /** Names as many cases as fit on one line, those that did not pass first. */
-    private String alsoInTheReport(List<CellRecord> cells) {
-        List<String> cases = CellGroup.by(cells, CellRecord::name).entrySet().stream()
-                .sorted(Comparator.comparing(
-                        each -> StatusMark.ofAll(each.getValue()).isAsExpected()))
-                .map(each -> StatusMark.ofAll(each.getValue()).sign() + " " + Terminal.printable(each.getKey()))
+        List<String> advice = advice(answers);
+        Set<String> covered = answers.stream()
+                .flatMap(answer -> answer.cells().stream())
+                .map(CellRecord::name)
+                .collect(toSet());
+        List<CellRecord> others = run.cells().stream()
+                .filter(cell -> !covered.contains(cell.name()))
                 .toList();
-        for (int named = cases.size(); named > 0; named--) {
-            String line = "Also in the report: " + Enumeration.some(cases, named);
-            if (DisplayWidth.width(line) <= terminal.columns()) {
-                return line;
-            }
-        }
-        return "Also in the report: " + Plural.of(cases.size(), "more case");
-    }
-
-    private static void printSentences(Terminal part, Answer answer) {
-        if (!answer.sentences().isEmpty()) {
-            part.text(answer.name() + ": " + String.join(" ", answer.sentences()));
-        }
+        // An empty line comes before the question.
+        List<String> findings = new FindingsText(terminal, answers, others).lines(room - advice.size() - 1);
+        return Stream.concat(findings.stream(), advice.stream()).toList();
     }
 
     /** Where no case varies anything, the answer is a row for each. */
@@ -255,30 +209,33 @@ public record RunScreen(Terminal terminal, Run run) {
         return lines.size() + more.size() <= room && lines.addAll(more);
     }
 
-    /** One test stands for those of its case and program that ended alike, and for all with the same crash. */
+    /** Tells each cause once. The different kinds of failure get the full explanations. */
     private void printFailures(Map<String, Scenario> scenarios) {
         List<CellRecord> failed =
                 run.cells().stream().filter(RunScreen::hasProblem).toList();
         List<String> programs = Axes.ofPrograms(failed);
-        List<CellRecord> examples = CellGroup.by(
+        // One test stands for those of its case and program that ended alike.
+        List<CellRecord> ofCases = CellGroup.by(
                         failed,
-                        cell -> cell.status() == CellStatus.CRASHED && FileToRead.isNamedIn(cell.explanation())
-                                ? List.of(cell.grade(), FileToRead.beforeLogs(cell.explanation()))
-                                : List.of(
-                                        cell.name(),
-                                        cell.status(),
-                                        cell.grade(),
-                                        cell.status() == CellStatus.VALID
-                                                ? StatusMark.of(cell)
-                                                : Axes.label(cell, programs)))
+                        cell -> List.of(
+                                cell.name(),
+                                cell.status(),
+                                cell.grade(),
+                                cell.status() == CellStatus.VALID ? StatusMark.of(cell) : Axes.label(cell, programs)))
                 .values()
                 .stream()
                 .map(alike -> alike.get(0))
-                .limit(MAX_NAMED)
                 .toList();
-        for (CellRecord cell : examples) {
+        List<List<CellRecord>> causes = FailedTests.differentFirst(
+                List.copyOf(CellGroup.by(ofCases, RunScreen::cause).values()), alike -> alike.get(0));
+        int named = 0;
+        for (List<CellRecord> alike : causes.subList(0, Math.min(MAX_NAMED, causes.size()))) {
+            CellRecord cell = alike.stream()
+                    .filter(it -> scenarios.containsKey(it.id()))
+                    .findFirst()
+                    .orElse(alike.get(0));
             Scenario scenario = scenarios.get(cell.id());
-            if (scenario != null || examples.indexOf(cell) < MAX_EXPLAINED) {
+            if (scenario != null || causes.indexOf(alike) < MAX_EXPLAINED) {
                 printRemarks(cell);
             } else {
                 terminal.remark(
@@ -290,8 +247,28 @@ public record RunScreen(Terminal terminal, Run run) {
                 terminal.detail("The failure shrinks to:");
                 ScenarioLines.print(terminal, scenario);
             }
+            if (alike.size() > 1) {
+                List<String> others = alike.stream()
+                        .filter(it -> !it.equals(cell))
+                        .map(RunScreen::shown)
+                        .toList();
+                terminal.detail(Enumeration.some(others, MAX_EXPLAINED) + (others.size() == 1 ? " fails" : " fail")
+                        + " in the same way.");
+            }
+            named += alike.size();
         }
-        SummaryTable.printMore(terminal, failed.size() - examples.size(), " that did not pass");
+        SummaryTable.printMore(terminal, failed.size() - named, " that did not pass");
+    }
+
+    /** Equal for tests with the same crash, and for those whose explanations begin alike but for their values and nodes. */
+    private static List<?> cause(CellRecord cell) {
+        if (cell.status() == CellStatus.CRASHED && FileToRead.isNamedIn(cell.explanation())) {
+            return List.of(cell.grade(), FileToRead.beforeLogs(cell.explanation()));
+        }
+        // For a missed limit, the figures of each test are the news.
+        return cell.status() == CellStatus.INVALID
+                ? List.of(Axes.value(cell, "workload"), cell.grade(), gist(FailedTests.reason(cell)))
+                : List.of(cell.id());
     }
 
     /** Each warning of a test that has passed appears once, whatever the room. */

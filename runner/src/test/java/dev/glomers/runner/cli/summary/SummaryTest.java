@@ -128,7 +128,8 @@ final class SummaryTest {
         List<String> lastScreen = lines.subList(Math.max(0, lines.size() - 22), lines.size());
         assertTrue(
                 lastScreen.stream()
-                        .anyMatch(line -> line.startsWith(isSweep ? "From batch 1 to 40" : "c1 has the fewest")),
+                        .anyMatch(line -> line.startsWith(
+                                isSweep ? "As batch goes from 1 to 40" : "c1 appears to have the fewest")),
                 lines::toString);
         assertTrue(lines.contains("  warning in 39 tests, such as: Node n1 was late."), lines::toString);
         assertTrue(lines.stream().anyMatch(line -> line.endsWith("40: warning: No kill hit a node.")), lines::toString);
@@ -196,8 +197,8 @@ final class SummaryTest {
 
         String text = String.join(" ", screen(cells, 30)).replaceAll(" +", " ");
 
-        assertTrue(text.contains("▲ 888"), text);
-        assertTrue(text.contains("batch 2 100"), text);
+        assertTrue(text.contains("from 444 to 888 ms"), text);
+        assertTrue(text.contains("median stable latency is 100 ms"), text);
     }
 
     private String screenWhoseLastTestFails(int count, IntFunction<SampleCells> test) {
@@ -223,11 +224,11 @@ final class SummaryTest {
     }
 
     @Test
-    void aSweepThatIsCutKeepsItsFailures() {
+    void aSweepWithoutRoomForItsTableKeepsItsFailures() {
         String text = screenWhoseLastTestFails(40, number -> SampleCells.at(Map.of("batch", "" + number)));
 
-        assertTrue(text.contains("more rows, in the report"), text);
-        assertTrue(text.contains("40 ✗ 40 1/1 not valid"), text);
+        assertTrue(text.lines().count() < 25, text);
+        assertTrue(text.contains("All tests are valid up to batch 39. With batch 40, the one test fails."), text);
     }
 
     @Test

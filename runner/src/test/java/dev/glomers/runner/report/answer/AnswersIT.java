@@ -1,5 +1,6 @@
 package dev.glomers.runner.report.answer;
 
+import static java.util.Comparator.comparingDouble;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,7 +17,9 @@ import dev.glomers.runner.report.analysis.Variation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,12 +43,16 @@ final class AnswersIT {
 
     @Test
     void thePageOfTheBroadcastNodeNamesTheFastestStrategy() throws IOException {
-        CaseAnswer answer = CaseAnswer.of(Variation.of(run("star-is-not-fastest/speed.yaml", 1)))
-                .get(0);
-        String fastest = answer.contests()
-                .get(answer.contests().size() - 1)
-                .ranked(Metric.STABLE_P50)
+        Run run = run("star-is-not-fastest/speed.yaml", 1);
+        Finding finding = CaseAnswer.of(Variation.of(run, new ReportChoice(List.of("stable-latency.p50"), "")))
                 .get(0)
+                .findings()
+                .get(0);
+        List<Contest> last = finding.contests()
+                .subList(finding.contests().size() - 1, finding.contests().size());
+        String fastest = Collections.min(
+                        last.get(0).alternatives(),
+                        comparingDouble(it -> finding.mean(it.index(), last).orElseThrow()))
                 .name();
 
         String page = Files.readString(Path.of("../node/examples/broadcast.md"));
@@ -66,23 +73,20 @@ final class AnswersIT {
                         .max()
                 > 2000);
         ReportChoice choice = new ReportChoice(List.of("msgs-per-op", "downtime"), "latency");
-        AnswerTable table = Answer.of(Variation.of(run, choice)).get(0).table();
-        int downtime = table.subheadings().size();
-        List<AnswerTable.Row> rows = table.rows();
-        assertTrue(
-                rows.stream()
-                        .flatMap(row -> row.entries().stream().skip(downtime))
-                        .allMatch(entry ->
-                                entry.ratio().isEmpty() || entry.ratio().endsWith("?")),
-                rows::toString);
-        assertFalse(rows.stream().allMatch(row -> row.entries().get(0).ratio().isEmpty()), rows::toString);
+        List<Finding> findings = Answer.of(Variation.of(run, choice)).get(0).findings();
+        Statement downtime = findings.get(1).statement();
+        assertFalse(downtime.effect().orElseThrow().isClear(), downtime::toString);
+        assertEquals(Optional.empty(), downtime.axis());
     }
 
     @Test
     void theDelayOfTheHarnessIsExplained() {
         Run run = run("summary-leads-with-harness-delay/counter.yaml", 7);
 
-        String note = Answer.of(Variation.of(run)).get(0).table().note();
+        String note = Answer.of(Variation.of(run)).get(0).findings().stream()
+                .map(Finding::notes)
+                .toList()
+                .toString();
         assertTrue(note.contains("overtaking"), note);
     }
 }

@@ -141,9 +141,8 @@ public record CaseSummary(
                 .toList();
     }
 
-    /** The axes along which the answer compares: the chosen one, and the designs. */
-    public List<Dimension> comparedAxes() {
-        return Stream.concat(Stream.of(by()), designs().stream()).distinct().toList();
+    public boolean comparesDesigns() {
+        return designs().filter(by()::equals).isPresent();
     }
 
     /** The index of the test's value on each axis. */

@@ -1,7 +1,6 @@
 package dev.glomers.runner.report.analysis;
 
 import static java.util.Comparator.comparing;
-import static java.util.stream.Collectors.joining;
 
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.ReportChoice;
@@ -78,15 +77,30 @@ public record Dimension(List<String> parameters, List<String> values, List<Strin
         return parameters.stream().noneMatch(name -> Axes.isOption(name) || Axes.TASKS.contains(name));
     }
 
-    /** What can follow "with": {@code 5 or 25 nodes}, {@code kills or pauses}, {@code star}. */
-    public String words(List<Integer> indexes) {
-        return isOfPrograms() && !isNumeric
-                ? indexes.stream().map(labels::get).collect(joining(" or "))
-                : SettingWords.atAnyOf(
-                        parameters.get(0), indexes.stream().map(values::get).toList());
+    /** Whether this value is the one with which faults are compared. */
+    public boolean isAbsenceOfFaults(int index) {
+        return parameters.equals(List.of(Axes.NEMESIS)) && values.get(index).equals(Axes.NONE);
     }
 
+    /** The axis in a sentence: {@code the node count}. */
+    public String noun() {
+        return isOfPrograms() && !isNumeric ? "the design" : SettingWords.noun(parameters.get(0));
+    }
+
+    /** {@code 10 to 100 ms}, for a numeric axis. */
+    public String range(int from, int to) {
+        return SettingWords.range(parameters.get(0), values.get(from), values.get(to));
+    }
+
+    /** {@code with 5 nodes}, or {@code for raft}. */
+    public String where(int index) {
+        return (isOfPrograms() && !isNumeric ? "for " : "with ") + words(index);
+    }
+
+    /** What can follow "with": {@code 5 nodes}, {@code kills}, {@code star}. */
     public String words(int index) {
-        return words(List.of(index));
+        return isOfPrograms() && !isNumeric
+                ? labels.get(index)
+                : SettingWords.atAnyOf(parameters.get(0), List.of(values.get(index)));
     }
 }

@@ -2,8 +2,7 @@ package dev.glomers.runner.report.answer;
 
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
-import dev.glomers.runner.report.effects.ComparisonFamily;
-import dev.glomers.runner.report.effects.MetricChange;
+import dev.glomers.runner.report.effects.MeanScale;
 import dev.glomers.runner.report.effects.Sample;
 import dev.glomers.runner.report.effects.Variant;
 import dev.glomers.runner.report.format.StatusMark;
@@ -49,7 +48,7 @@ public record Alternative(int index, String name, List<CellRecord> cells) {
     }
 
     private static List<CellRecord> counted(List<CellRecord> repeats, Metric metric) {
-        if (metric == Metric.LOST_COUNT || metric == Metric.DUPLICATED_COUNT) {
+        if (metric.countsViolations()) {
             return repeats;
         }
         return repeats.stream().anyMatch(CellRecord::showsBrokenNodes)
@@ -61,13 +60,9 @@ public record Alternative(int index, String name, List<CellRecord> cells) {
         return counted(cells, metric).stream().anyMatch(cell -> cell.metric(metric) != null);
     }
 
-    double mean(Metric metric) {
-        return sample(metric).mean();
-    }
-
-    /** Both alternatives must have the metric. */
-    public MetricChange changeFrom(Alternative reference, Metric metric, ComparisonFamily family) {
-        return family.judge(new ComparisonFamily.Member(metric, reference.sample(metric), sample(metric)));
+    /** The alternative must have the metric. */
+    double mean(MeanScale scale) {
+        return scale.mean(List.of(sample(scale.metric())));
     }
 
     /** The sign beside the mean of this metric, or in its place. */

@@ -5,7 +5,7 @@ import dev.glomers.runner.report.analysis.Variation;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What one part of a run has shown: a table, and what a reader should conclude from it. */
+/** What one part of a run has shown: its failures, and a finding for each metric. */
 public sealed interface Answer permits CaseAnswer, Overview {
     /** What the user has asked for and comparisons of designs, then the overview of faults, then the other cases. */
     static List<Answer> of(Variation variation) {
@@ -22,9 +22,8 @@ public sealed interface Answer permits CaseAnswer, Overview {
 
     List<CellRecord> cells();
 
-    /** The most important one first. There are none if the table says it all. */
-    List<String> sentences();
+    /** Sentences on the tests that fail or miss a limit. They come before any figure. */
+    List<String> failures();
 
-    /** It has every configuration. */
-    AnswerTable table();
+    List<Finding> findings();
 }

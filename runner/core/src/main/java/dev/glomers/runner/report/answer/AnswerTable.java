@@ -1,11 +1,13 @@
 package dev.glomers.runner.report.answer;
 
+import dev.glomers.runner.archive.CellGroup;
+import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.format.StatusMark;
 import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The table of an {@link Answer}. Its texts have no control characters.
+ * The table of a finding, of an overview or of a history. Its texts have no control characters.
  *
  * @param headings usually metrics with their units, the most important one first
  * @param subheadings the columns below each heading, such as faults; one empty text if each heading is one column
@@ -14,13 +16,10 @@ import java.util.stream.IntStream;
 public record AnswerTable(List<String> headings, List<String> subheadings, List<Row> rows, String note) {
 
     /** So many numbers fit side by side on a phone. */
-    private static final int MAX_COLUMNS = 6;
+    static final int MAX_COLUMNS = 7;
 
-    /** The note for reports, which set the best figures in bold. */
-    public String noteWithBold() {
-        boolean hasBest = rows.stream().flatMap(row -> row.entries().stream()).anyMatch(Entry::isBest);
-        return hasBest ? note + " A figure in bold is clearly the best." : note;
-    }
+    /** A page folds a table with more entries than this. */
+    private static final int MAX_OPEN_ENTRIES = 72;
 
     /**
      * @param entries one for each subheading of the first heading, then of the second, and so on
@@ -35,19 +34,19 @@ public record AnswerTable(List<String> headings, List<String> subheadings, List<
 
     /**
      * @param value a mean; empty if the mark says it all
-     * @param ratio to the first design or value; with a question mark if it may be chance, and empty if it is too small to matter.
-     *     After a failure, it counts the tests that were not valid
-     * @param isBest whether the design is clearly better than all others that are within the limits
-     * @param mean the value as a number, for a bar; 0 if there is none
+     * @param remark the count of the tests that were not valid, or the ratio of a step in a history; may be empty
+     * @param mean the value as a number, for a bar or a shade; 0 if there is none
      */
-    public record Entry(String value, StatusMark mark, String ratio, boolean isBest, double mean) {
+    public record Entry(String value, StatusMark mark, String remark, double mean) {
 
         static Entry of(String value, StatusMark mark) {
-            return new Entry(value, mark, "", false, 0);
+            return new Entry(value, mark, "", 0);
         }
 
-        boolean mayBeChance() {
-            return ratio.endsWith("?");
+        /** From 0 to 100, and darker for worse values. The root keeps small costs apart. */
+        public int shade(double largest, Metric metric) {
+            double share = mean / largest;
+            return mean <= 0 ? 0 : (int) Math.round(100 * Math.sqrt(metric.lessIsBetter() ? share : 1 - share));
         }
 
         /** {@code 17.2}, {@code ▲ 1,630}, {@code ✗ 2/3}, {@code ✓}. */
@@ -56,31 +55,31 @@ public record AnswerTable(List<String> headings, List<String> subheadings, List<
         }
     }
 
-    public boolean hasSubheadings() {
-        return subheadings.size() > 1;
+    public boolean isLarge() {
+        return rows.size() * subheadings.size() > MAX_OPEN_ENTRIES;
     }
 
-    /** The name of each column, for a table with one line of headings. */
+    /** The name of each column of a table with one heading. */
     public List<String> columns() {
-        return headings.stream()
-                .flatMap(heading ->
-                        subheadings.stream().map(below -> below.isEmpty() ? heading : heading + ", " + below))
+        return subheadings.stream()
+                .map(below -> below.isEmpty() ? headings.get(0) : below)
                 .toList();
     }
 
-    /** The table itself, or narrower ones that each have some of its headings. */
-    public List<AnswerTable> parts() {
-        int headingsPerPart = hasSubheadings() ? Math.max(1, MAX_COLUMNS / subheadings.size()) : headings.size();
-        return IntStream.iterate(0, from -> from < headings.size(), from -> from + headingsPerPart)
-                .mapToObj(from -> part(from, Math.min(headings.size(), from + headingsPerPart)))
-                .toList();
+    /** The indexes of those columns, divided evenly into as many tables as a phone needs. */
+    public List<List<Integer>> parts() {
+        int count = subheadings.size();
+        int parts = (count + MAX_COLUMNS - 1) / MAX_COLUMNS;
+        return List.copyOf(CellGroup.by(IntStream.range(0, count).boxed().toList(), column -> column * parts / count)
+                .values());
     }
 
-    private AnswerTable part(int from, int to) {
-        int width = subheadings.size();
-        List<Row> shorter = rows.stream()
-                .map(row -> new Row(row.name(), row.mark(), row.entries().subList(from * width, to * width)))
-                .toList();
-        return new AnswerTable(headings.subList(from, to), subheadings, shorter, note);
+    /** The largest mean, to which bars and shades are scaled. */
+    public double largest() {
+        return rows.stream()
+                .flatMap(row -> row.entries().stream().limit(subheadings.size()))
+                .mapToDouble(Entry::mean)
+                .max()
+                .orElse(0);
     }
 }

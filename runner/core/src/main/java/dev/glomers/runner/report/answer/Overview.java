@@ -13,12 +13,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The answer of several cases that ask the same of different systems. Its table has a row for each, and no metrics. */
-public record Overview(String name, List<CellRecord> cells, List<String> sentences, AnswerTable table)
+public record Overview(String name, List<CellRecord> cells, List<String> failures, AnswerTable table)
         implements Answer {
 
     /** Which faults break which of the cases that vary only the nemesis. */
     public static Optional<Overview> ofFaults(Variation variation) {
         return VerdictGrid.of(variation).map(Overview::of);
+    }
+
+    @Override
+    public List<Finding> findings() {
+        return List.of();
     }
 
     private static Overview of(VerdictGrid grid) {
@@ -39,7 +44,7 @@ public record Overview(String name, List<CellRecord> cells, List<String> sentenc
         return new Overview(
                 "faults",
                 grid.cells(),
-                Shortfalls.sentences(grid.cells()),
-                new AnswerTable(faults, List.of(""), rows, String.join(" ", notes)));
+                Shortfalls.sentences(grid.cells(), Optional.empty()),
+                new AnswerTable(List.of(""), faults, rows, String.join(" ", notes)));
     }
 }

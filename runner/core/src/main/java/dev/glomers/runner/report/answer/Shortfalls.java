@@ -7,9 +7,12 @@ import dev.glomers.checkers.text.Plural;
 import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.report.analysis.CaseSummary;
 import dev.glomers.runner.report.analysis.Dimension;
+import dev.glomers.runner.report.effects.Variant;
 import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.report.format.SafeText;
 import dev.glomers.runner.report.format.SettingWords;
@@ -17,45 +20,126 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Says which designs fail or miss a limit, and under which conditions. */
+/** Says which designs fail or miss a limit, and under which conditions. These are counts of facts, and need no statistics. */
 final class Shortfalls {
+    private static final int MAX_SENTENCES = 3;
+    private static final int MAX_CONDITIONS = 2;
+    private static final int MAX_NAMED = 3;
 
-    private static final int MAX_SENTENCES = 4;
+    /** What some tests do wrong: they {@code lose} {@code values}, or {@code miss} {@code the limit ...}. */
+    private record Wrong(String verb, String object, boolean isLimit, boolean isExpected) {
+        static List<Wrong> of(CellRecord test) {
+            if (!test.showsBrokenNodes()) {
+                return Alternative.missedLimits(test).stream()
+                        .map(missed -> new Wrong("miss", " " + limit(missed), true, false))
+                        .toList();
+            }
+            boolean isExpected = test.outcome() == Outcome.PASSED;
+            if (Objects.requireNonNullElse(test.metric(Metric.LOST_COUNT), 0.0) > 0) {
+                return List.of(new Wrong("lose", " values", false, isExpected));
+            }
+            boolean isDown = test.status() == CellStatus.UNKNOWN || test.status() == CellStatus.HUNG;
+            return List.of(
+                    isDown
+                            ? new Wrong("stop", " serving", false, isExpected)
+                            : new Wrong("fail", "", false, isExpected));
+        }
+
+        private static String limit(CellRecord.ExpectationResult result) {
+            return SafeText.visible("the limit " + result.metric() + " " + result.expected());
+        }
+
+        String predicate(boolean isPlural) {
+            return verb + (isPlural ? "" : verb.endsWith("s") ? "es" : "s") + object;
+        }
+
+        /** Whether a test shows that it is free of this. */
+        boolean spares(CellRecord test) {
+            return Variant.isMeasured(test)
+                    && (!isLimit
+                            || test.expectations().stream().anyMatch(it -> it.met() && object.endsWith(limit(it))));
+        }
+    }
+
+    /**
+     * @param upTo the last value of a numeric axis before the tests go wrong; empty if there is none
+     * @param where the conditions of the tests that are counted; may be empty
+     */
+    private record Shortfall(Wrong wrong, String upTo, String where, int count, int total) {
+        /** {@code With partitions, naive loses values in all 3 tests.} */
+        String sentence(List<String> designs) {
+            String names = Enumeration.some(designs, MAX_NAMED);
+            String tests = total == 1
+                    ? "the one test"
+                    : count == total
+                            ? "all " + Plural.of(total, "test")
+                            : UnitFormat.count(count) + " of " + Plural.of(total, "test");
+            String predicate = wrong.predicate(names.isEmpty() ? count > 1 : designs.size() > 1);
+            if (wrong.isLimit() && !upTo.isEmpty()) {
+                predicate = predicate.replace(wrong.object(), " it");
+            }
+            String clause = names.isEmpty()
+                    ? tests + " " + predicate
+                    : names + (designs.size() > 1 ? " each " : " ") + predicate + " in " + tests;
+            String sentence = where.isEmpty()
+                    ? names.isEmpty() ? Amounts.capitalized(clause) : clause
+                    : "With " + where + ", " + clause;
+            String threshold =
+                    wrong.isLimit() ? Amounts.capitalized(wrong.object().strip()) + " holds" : "All tests are valid";
+            return (upTo.isEmpty()
+                            ? ""
+                            : threshold + (names.isEmpty() ? "" : " for " + names) + " up to " + upTo + ". ")
+                    + sentence
+                    + (wrong.isExpected() ? ", as expected." : ".");
+        }
+    }
 
     private Shortfalls() {}
 
-    /** {@code star and tree pass all their tests.} Without designs, it names values of the axis. Empty unless others fall short. */
-    static Optional<String> survivors(CaseSummary summary) {
-        Dimension axis = summary.designs().orElse(summary.by());
-        List<Alternative> values = Contest.of(summary.cells(), axis, List.of()).alternatives();
-        List<Integer> passing = values.stream()
-                .filter(Alternative::passes)
-                .map(Alternative::index)
+    /** The shortfalls of a case, and then the designs that have none. */
+    static List<String> of(CaseSummary summary) {
+        List<String> sentences =
+                sentences(summary.cells(), Optional.of(summary.by()).filter(Dimension::isNumeric));
+        Optional<Dimension> designs = summary.designs().filter(axis -> !axis.equals(summary.by()) || !axis.isNumeric());
+        List<Alternative> spared = designs.stream()
+                .flatMap(axis -> Contest.of(summary.cells(), axis, List.of()).alternatives().stream())
+                .filter(design ->
+                        !design.fallsShort() && design.cells().stream().anyMatch(Variant::isMeasured))
                 .toList();
-        if (passing.isEmpty() || !summary.isComparable() || values.stream().noneMatch(Alternative::fallsShort)) {
-            return Optional.empty();
+        if (!sentences.isEmpty() && !spared.isEmpty()) {
+            long undecided = spared.stream()
+                    .flatMap(it -> it.cells().stream())
+                    .filter(test -> !Variant.isMeasured(test))
+                    .count();
+            sentences.add(Enumeration.some(
+                            spared.stream().map(Alternative::name).toList(), MAX_NAMED + 1)
+                    + (spared.size() == 1 ? " passes all its tests" : " pass all their tests")
+                    + (undecided == 0 ? "." : ", except for " + UnitFormat.count(undecided) + " without a verdict."));
         }
-        List<String> names = passing.stream().map(axis.labels()::get).toList();
-        return Optional.of(
-                summary.designs().isEmpty()
-                        ? "All tests with " + axis.words(passing) + " pass."
-                        : Enumeration.some(names, 4)
-                                + (names.size() == 1 ? " passes all its tests." : " pass all their tests."));
+        return sentences;
     }
 
-    /** {@code naive fails in 4 of 6 tests with kills or partitions.} Designs that fare alike share a sentence. */
-    static List<String> sentences(List<CellRecord> cells) {
+    /** Designs that fare alike share a sentence. Along a numeric axis, a sentence says up to where all is well. */
+    static List<String> sentences(List<CellRecord> cells, Optional<Dimension> numbers) {
+        List<String> designAxes = new ArrayList<>(Axes.ofDesigns(cells));
+        numbers.ifPresent(axis -> designAxes.removeAll(axis.parameters()));
         Map<Shortfall, List<String>> names = new LinkedHashMap<>();
-        List<String> designAxes = Axes.ofDesigns(cells);
         CellGroup.by(Axes.sorted(cells, designAxes), cell -> Axes.label(cell, designAxes))
-                .forEach((name, tests) -> of(tests)
-                        .forEach(it -> names.computeIfAbsent(it, any -> new ArrayList<>())
+                .forEach((name, tests) -> tests.stream()
+                        .flatMap(test -> Wrong.of(test).stream())
+                        .distinct()
+                        .forEach(wrong -> names.computeIfAbsent(
+                                        shortfall(wrong, tests, numbers), any -> new ArrayList<>())
                                 .add(name)));
         List<String> sentences = new ArrayList<>();
         names.entrySet().stream()
-                .sorted(comparing(it -> it.getKey().isExpected()))
+                .sorted(comparing((Map.Entry<Shortfall, List<String>> it) ->
+                                it.getKey().wrong().isExpected())
+                        .thenComparing(it -> it.getKey().wrong().isLimit()))
                 .limit(MAX_SENTENCES)
                 .forEach(it -> sentences.add(it.getKey().sentence(it.getValue())));
         if (names.size() > MAX_SENTENCES) {
@@ -64,59 +148,43 @@ final class Shortfalls {
         return sentences;
     }
 
-    /**
-     * @param limit empty for a failure
-     * @param total how many tests ran under the conditions that {@code where} names
-     */
-    private record Shortfall(String limit, boolean isExpected, int count, int total, String where) {
-
-        String sentence(List<String> designs) {
-            String tests =
-                    (total == 1 ? "the test" : UnitFormat.count(count) + " of " + Plural.of(total, "test")) + where;
-            String end = isExpected ? ", as expected." : ".";
-            return designs.get(0).isEmpty()
-                    ? Character.toUpperCase(tests.charAt(0)) + tests.substring(1) + " "
-                            + (limit.isEmpty() ? (count == 1 ? "is" : "are") + " not valid" : verb(count)) + end
-                    : Enumeration.some(designs, 4) + (designs.size() > 1 ? " each " : " ") + verb(designs.size())
-                            + " in " + tests + end;
-        }
-
-        private String verb(int subjects) {
-            if (limit.isEmpty()) {
-                return subjects == 1 ? "fails" : "fail";
-            }
-            return (subjects == 1 ? "misses " : "miss ") + limit;
-        }
-    }
-
-    private static List<Shortfall> of(List<CellRecord> ofDesign) {
-        List<Shortfall> shortfalls = new ArrayList<>();
-        List<CellRecord> failed =
-                ofDesign.stream().filter(CellRecord::showsBrokenNodes).toList();
-        CellGroup.by(failed, CellRecord::outcome).values().forEach(alike -> shortfalls.add(of("", alike, ofDesign)));
-        Map<String, List<CellRecord>> byLimit = new LinkedHashMap<>();
-        for (CellRecord cell : ofDesign) {
-            for (CellRecord.ExpectationResult missed : Alternative.missedLimits(cell)) {
-                byLimit.computeIfAbsent(missed.metric() + " " + missed.expected(), any -> new ArrayList<>())
-                        .add(cell);
-            }
-        }
-        byLimit.forEach((limit, alike) -> shortfalls.add(of(SafeText.visible(limit), alike, ofDesign)));
-        return shortfalls;
-    }
-
-    private static Shortfall of(String limit, List<CellRecord> affected, List<CellRecord> ofDesign) {
-        List<CellRecord> comparable = new ArrayList<>(ofDesign);
-        comparable.removeIf(cell -> !cell.wasJudged());
+    private static Shortfall shortfall(Wrong wrong, List<CellRecord> ofDesign, Optional<Dimension> numbers) {
+        List<CellRecord> affected = new ArrayList<>(ofDesign);
+        affected.removeIf(test -> !Wrong.of(test).contains(wrong));
+        List<CellRecord> counted = new ArrayList<>(ofDesign);
+        counted.removeIf(test -> !test.wasJudged());
         List<String> conditions = new ArrayList<>();
+        String upTo = "";
+        if (numbers.isPresent()) {
+            Dimension axis = numbers.get();
+            int first = affected.stream().mapToInt(axis::indexOf).min().orElseThrow();
+            List<CellRecord> below =
+                    ofDesign.stream().filter(test -> axis.indexOf(test) < first).toList();
+            boolean lasts =
+                    counted.stream().anyMatch(test -> axis.indexOf(test) == axis.size() - 1 && !wrong.spares(test));
+            if (lasts && !below.isEmpty() && below.stream().allMatch(wrong::spares)) {
+                upTo = axis.words(below.stream().mapToInt(axis::indexOf).max().orElseThrow());
+                Stream.of(affected, counted).forEach(tests -> tests.removeIf(test -> axis.indexOf(test) != first));
+                conditions.add(axis.words(first));
+            }
+        }
         for (String axis : Axes.of(ofDesign)) {
             List<String> values = Axes.values(affected, axis);
-            if (comparable.removeIf(cell -> !values.contains(Axes.value(cell, axis)))) {
-                conditions.add(SettingWords.atAnyOf(axis, values));
+            boolean isOfFaults = axis.equals(Axes.NEMESIS) && !values.contains(Axes.NONE);
+            if (conditions.size() < MAX_CONDITIONS
+                    && (values.size() <= MAX_NAMED || isOfFaults)
+                    && counted.removeIf(test -> !values.contains(Axes.value(test, axis)))) {
+                conditions.add(
+                        values.size() <= MAX_NAMED
+                                ? SettingWords.atAnyOf(axis, values)
+                                : values.size() + " of the faults");
             }
         }
-        String where = conditions.isEmpty() ? "" : " with " + Enumeration.and(conditions);
         return new Shortfall(
-                limit, affected.get(0).outcome() == Outcome.PASSED, affected.size(), comparable.size(), where);
+                wrong,
+                upTo,
+                String.join(" and ", conditions),
+                affected.size(),
+                Math.max(affected.size(), counted.size()));
     }
 }

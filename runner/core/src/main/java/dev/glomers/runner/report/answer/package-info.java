@@ -1,5 +1,5 @@
 /**
- * The table that answers a run's question, and the few sentences about it. Pages, Markdown and the terminal show them.
+ * The findings that answer a run's question. Pages, Markdown and the terminal show them.
  */
 @NullMarked
 package dev.glomers.runner.report.answer;

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Gives each axis of a case its role in the first chart. The compared axis runs across, the next ones get lines and panels, and
+ * Gives each axis of a case its first role in the explorer. The compared axis runs across, the next ones get lines and panels, and
  * the others are pinned to one value, so that no mean mixes configurations.
  */
 public record ChartView(CaseSummary summary, Optional<Dimension> lines, Optional<Dimension> panels) {
@@ -44,12 +44,5 @@ public record ChartView(CaseSummary summary, Optional<Dimension> lines, Optional
         return Collections.max(
                         byValue.entrySet(), comparingInt(it -> it.getValue().size()))
                 .getKey();
-    }
-
-    List<Dimension> pinned() {
-        List<Dimension> pinned = new ArrayList<>(summary.axesBeside(summary.by()));
-        lines.ifPresent(pinned::remove);
-        panels.ifPresent(pinned::remove);
-        return pinned;
     }
 }

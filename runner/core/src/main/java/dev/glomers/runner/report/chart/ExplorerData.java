@@ -1,7 +1,5 @@
 package dev.glomers.runner.report.chart;
 
-import static java.util.stream.Collectors.joining;
-
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
@@ -9,11 +7,7 @@ import dev.glomers.runner.report.analysis.CaseSummary;
 import dev.glomers.runner.report.analysis.Dimension;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.answer.Alternative;
-import dev.glomers.runner.report.answer.CaseAnswer;
-import dev.glomers.runner.report.answer.Contest;
 import dev.glomers.runner.report.effects.ChangeRule;
-import dev.glomers.runner.report.effects.ComparisonFamily;
-import dev.glomers.runner.report.effects.MetricChange;
 import dev.glomers.runner.report.effects.Sample;
 import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.report.format.SettingWords;
@@ -26,14 +20,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code explorer.js} shows of one case, or of its history. The script only selects and draws: means, intervals and
- * judgements are calculated here.
+ * What {@code explorer.js} shows of one case, or of its history. The script only selects and draws: means and
+ * intervals are calculated here.
  *
  * @param axes the compared one comes first
  * @param lines the name of the axis that gets lines at first; empty for none, as with {@code panels}
@@ -87,7 +80,7 @@ public record ExplorerData(
      *
      * @param margins half the width of the 95 % confidence interval of each mean
      * @param limits by the index of the point
-     * @param changes for each axis by its name, a {@linkplain #sign sign} for each point, or {@code x} for a failed run
+     * @param steps in a history, a letter for each point: {@code !} for a step, {@code x} for a failed run, or a space
      */
     public record Column(
             String name,
@@ -96,8 +89,8 @@ public record ExplorerData(
             List<@Nullable BigDecimal> means,
             List<@Nullable BigDecimal> margins,
             Map<Integer, List<Double>> limits,
-            Map<String, String> changes) {
-        public static Column of(Metric metric, List<Sample> samples) {
+            String steps) {
+        public static Column of(Metric metric, List<Sample> samples, String steps) {
             Column column = new Column(
                     metric.label(),
                     Numbers.nameWithUnit(metric),
@@ -105,7 +98,7 @@ public record ExplorerData(
                     new ArrayList<>(),
                     new ArrayList<>(),
                     new TreeMap<>(),
-                    new TreeMap<>());
+                    steps);
             Map<Integer, Double> quantiles = new TreeMap<>();
             for (Sample sample : samples) {
                 column.means.add(sample.size() == 0 ? null : rounded(sample.mean(), DIGITS));
@@ -131,40 +124,23 @@ public record ExplorerData(
         }
     }
 
-    /** All cases of the run that have measured something, in the order of their answers. */
-    public static List<ExplorerData> of(Variation variation, List<CaseAnswer> answers) {
+    /** All cases of the run that have measured something. */
+    public static List<ExplorerData> of(Variation variation) {
         Map<String, Integer> indexes = new TreeMap<>();
         variation.cells().forEach(cell -> indexes.put(cell.id(), indexes.size()));
-        Map<String, ExplorerData> all = new LinkedHashMap<>();
-        answers.forEach(it -> all.put(it.name(), of(it.summary(), Optional.of(it.family()), indexes)));
-        CaseSummary.of(variation)
-                .forEach(it -> all.computeIfAbsent(it.name(), name -> of(it, Optional.empty(), indexes)));
-        return all.values().stream().filter(it -> !it.metrics().isEmpty()).toList();
+        return CaseSummary.of(variation).stream()
+                .map(summary -> of(summary, indexes))
+                .filter(it -> !it.metrics().isEmpty())
+                .toList();
     }
 
-    private static ExplorerData of(
-            CaseSummary summary, Optional<ComparisonFamily> ofReport, Map<String, Integer> indexes) {
+    private static ExplorerData of(CaseSummary summary, Map<String, Integer> indexes) {
         Map<List<Integer>, List<CellRecord>> points = CellGroup.by(summary.cells(), summary::position);
         List<List<CellRecord>> tests = List.copyOf(points.values());
         Map<Metric, Column> columns = new LinkedHashMap<>();
         Stream.concat(summary.metrics().stream(), Stream.of(Metric.values()))
                 .filter(metric -> summary.cells().stream().anyMatch(cell -> cell.metric(metric) != null))
                 .forEach(metric -> columns.computeIfAbsent(metric, any -> column(metric, tests)));
-        for (Dimension axis : summary.isComparable() ? summary.axes() : List.<Dimension>of()) {
-            List<Contest> contests = Contest.along(axis, summary);
-            columns.forEach((metric, column) -> {
-                // The report's own comparison keeps its judgements. Any other choice is a family of its own.
-                ComparisonFamily family = ofReport.filter(
-                                any -> summary.comparedAxes().contains(axis)
-                                        && summary.metrics().contains(metric))
-                        .orElseGet(() -> ComparisonFamily.of(
-                                contests.stream()
-                                        .flatMap(it -> it.pairs(metric, 1).stream())
-                                        .toList(),
-                                0));
-                column.changes().put(axis.name(), changes(contests, metric, family, tests));
-            });
-        }
         ChartView view = ChartView.of(summary);
         return new ExplorerData(
                 summary.name(),
@@ -185,32 +161,12 @@ public record ExplorerData(
                 metric,
                 points.stream()
                         .map(repeats -> Alternative.sample(repeats, metric))
-                        .toList());
+                        .toList(),
+                "");
         for (int point = 0; point < points.size(); point++) {
             column.limits().put(point, Numbers.limits(points.get(point), metric));
         }
         column.limits().values().removeIf(List::isEmpty);
         return column;
-    }
-
-    /** Judges each point against the first one of its contest. */
-    private static String changes(
-            List<Contest> contests, Metric metric, ComparisonFamily family, List<List<CellRecord>> points) {
-        Map<String, String> byFirstTest = new TreeMap<>();
-        for (Contest contest : contests) {
-            List<Alternative> measured = contest.measured(metric);
-            measured.stream()
-                    .skip(1)
-                    .forEach(it -> byFirstTest.put(
-                            it.cells().get(0).id(), sign(it.changeFrom(measured.get(0), metric, family))));
-        }
-        return points.stream()
-                .map(repeats -> byFirstTest.getOrDefault(repeats.get(0).id(), " "))
-                .collect(joining());
-    }
-
-    /** {@code !} for a clear difference, {@code ?} for one that may be chance, and a space for none. */
-    public static String sign(MetricChange change) {
-        return change.isClear() ? "!" : change.isOpen() ? "?" : " ";
     }
 }

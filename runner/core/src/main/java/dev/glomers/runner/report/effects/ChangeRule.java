@@ -89,12 +89,26 @@ public record ChangeRule(OptionalDouble threshold, double errorRate) {
         return new MetricChange(metric, this, before, after, repeats, narrower, outcome);
     }
 
+    /** Judges two means by an interval of their difference that the caller has calculated; empty with too few repeats. */
+    MetricChange judge(Metric metric, double before, double after, int repeats, Optional<Interval> interval) {
+        Outcome outcome =
+                interval.map(it -> outcome(metric, before, after - before, it)).orElse(Outcome.UNDECIDED);
+        return new MetricChange(
+                metric,
+                this,
+                before,
+                after,
+                repeats,
+                interval.map(it -> new Uncertainty(it, Optional.empty())),
+                outcome);
+    }
+
     /** Whether {@link #judge} gives geometric means for these settings. */
     public static boolean hasGeometricMeans(Metric metric, List<Contrast> settings) {
         return settings.size() > 1 && isGeometric(metric, settings);
     }
 
-    static boolean isGeometric(Metric metric, List<Contrast> settings) {
+    private static boolean isGeometric(Metric metric, List<Contrast> settings) {
         return !metric.isUsuallyZero()
                 && settings.stream().flatMap(Contrast::both).allMatch(it -> it.min() > 0);
     }
@@ -173,7 +187,7 @@ public record ChangeRule(OptionalDouble threshold, double errorRate) {
     }
 
     /** The largest difference that never matters, however large a share of the base it is. */
-    static double resolution(Metric metric) {
+    public static double resolution(Metric metric) {
         if (metric.isUsuallyZero()) {
             return metric.unit() == Metric.Unit.MILLIS ? 100 : 0.002;
         }

@@ -35,7 +35,7 @@ public record MetricChange(
 
     /**
      * @param interval that of {@code after - before}
-     * @param estimate empty if the noise is assumed, and not measured
+     * @param estimate empty if the noise is wholly or partly assumed
      */
     public record Uncertainty(Interval interval, Optional<Estimate> estimate) {}
 
@@ -66,18 +66,8 @@ public record MetricChange(
         return outcome == Outcome.UNDECIDED && exceedsThreshold();
     }
 
-    MetricChange withMeans(double otherBefore, double otherAfter) {
-        return new MetricChange(metric, rule, otherBefore, otherAfter, repeats, uncertainty, outcome);
-    }
-
     public boolean hasRatio() {
         return before > 0 && after > 0;
-    }
-
-    /** For a table: {@code 3.1 ×} if the change is clear, {@code 3.1 ×?} if it is open, and otherwise nothing. */
-    public String brief() {
-        String size = hasRatio() ? ratioText() : isRise() ? "↑" : "↓";
-        return isClear() ? size : isOpen() ? size + "?" : "";
     }
 
     public boolean isRise() {

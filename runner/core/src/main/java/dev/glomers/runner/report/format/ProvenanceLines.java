@@ -72,6 +72,17 @@ public final class ProvenanceLines {
         return Optional.of(nodes.get(0) + " " + brief(commit) + (commit.endsWith(DIRTY) ? "+" + brief(hash) : ""));
     }
 
+    /** A fact about the commit of the user's nodes, by the end of its name. Empty unless they all agree in it. */
+    public static Optional<String> ofCommit(SortedMap<String, String> provenance, String ending) {
+        List<String> values = provenance.entrySet().stream()
+                .filter(fact ->
+                        fact.getKey().startsWith("node ") && fact.getKey().endsWith(ending))
+                .map(Map.Entry::getValue)
+                .distinct()
+                .toList();
+        return values.size() == 1 ? Optional.of(values.get(0)) : Optional.empty();
+    }
+
     private static String brief(String hash) {
         return hash.substring(0, Math.min(HASH_LENGTH, hash.length()));
     }

@@ -9,9 +9,13 @@ import dev.glomers.bench.support.Enumeration;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import java.util.List;
+import java.util.Optional;
 
 /** Names the values of a matrix in sentences and charts. */
 public final class SettingWords {
+    /** The beginning of the parameters that are environment variables. */
+    private static final String VARIABLE = "env.";
+
     private SettingWords() {}
 
     /** What can follow "with": {@code 5 nodes}, {@code no faults}, {@code strategy star}. */
@@ -19,7 +23,7 @@ public final class SettingWords {
         if (parameter.equals(TestOption.NEMESIS.label())) {
             return value.equals(Axes.NONE) ? "no faults" : faults(value);
         }
-        return Axes.isNumber(value) ? withUnit(parameter, value) : parameter + " " + value;
+        return Axes.isNumber(value) ? withUnit(parameter, value) : named(parameter, value);
     }
 
     /** The same for several values: {@code 5, 15 or 25 nodes}, {@code kills or pauses}. */
@@ -58,7 +62,49 @@ public final class SettingWords {
 
     private static String withUnit(String parameter, String values) {
         String unit = unit(parameter, values.equals("1"));
-        return unit.isEmpty() ? parameter + " " + values : values + " " + unit;
+        return unit.isEmpty() ? named(parameter, values) : values + " " + unit;
+    }
+
+    private static String named(String parameter, String values) {
+        return parameter.startsWith(VARIABLE)
+                ? parameter.substring(VARIABLE.length()) + "=" + values
+                : parameter + " " + values;
+    }
+
+    /** A parameter in a sentence: {@code the node count}, {@code flush-interval}. */
+    public static String noun(String parameter) {
+        return TestOption.of(parameter)
+                .map(option -> switch (option) {
+                    case NODE_COUNT -> "the node count";
+                    case LATENCY -> "the network's latency";
+                    case NEMESIS -> "the fault";
+                    case NEMESIS_INTERVAL -> "the interval of faults";
+                    case RATE -> "the request rate";
+                    default -> parameter;
+                })
+                .orElseGet(() -> SafeText.visible(
+                        parameter.startsWith(VARIABLE) ? parameter.substring(VARIABLE.length()) : parameter));
+    }
+
+    /** What follows the {@link #noun} and "from": {@code 10 to 100 ms}. */
+    public static String range(String parameter, String from, String to) {
+        String unit = TestOption.of(parameter)
+                .map(option -> switch (option) {
+                    case LATENCY -> " ms";
+                    case NEMESIS_INTERVAL, TIME_LIMIT -> " s";
+                    default -> "";
+                })
+                .orElse("");
+        return SafeText.visible(from + " to " + to + unit);
+    }
+
+    /** What can follow "for each", if one more of the parameter is a natural step. */
+    public static Optional<String> step(String parameter) {
+        return TestOption.of(parameter).flatMap(option -> switch (option) {
+            case NODE_COUNT -> Optional.of("further node");
+            case LATENCY -> Optional.of("further ms");
+            default -> Optional.empty();
+        });
     }
 
     private static String clients(String values) {

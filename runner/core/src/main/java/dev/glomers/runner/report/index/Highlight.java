@@ -7,11 +7,16 @@ import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.answer.Answer;
+import dev.glomers.runner.report.answer.Finding;
 import java.util.List;
 import java.util.Optional;
 
-/** The answer of an experiment on the index: the sentences with which the report of one of its runs begins. */
-public record Highlight(ListedRun run, String name, List<String> sentences) {
+/** The answer of an experiment on the index: the failures and the finding with which the report of one of its runs begins. */
+public record Highlight(ListedRun run, Answer answer) {
+    public Optional<Finding> finding() {
+        return answer.findings().stream().findFirst();
+    }
+
     /** That of the newest complete run with several tests. A run on Maelstrom comes before any other. */
     public static Optional<Highlight> of(List<ListedRun> newestFirst) {
         return CellGroup.by(
@@ -35,8 +40,9 @@ public record Highlight(ListedRun run, String name, List<String> sentences) {
         // Only the files of the tests have their limits, on which the sentences depend.
         return IfReadable.get(() -> Archive.read(run.directory()))
                 .flatMap(tests -> Answer.of(Variation.of(tests)).stream()
-                        .map(answer -> new Highlight(run, answer.name(), answer.sentences()))
-                        .filter(highlight -> !highlight.sentences().isEmpty())
+                        .filter(answer -> !answer.failures().isEmpty()
+                                || !answer.findings().isEmpty())
+                        .map(answer -> new Highlight(run, answer))
                         .findFirst());
     }
 }

@@ -1,5 +1,7 @@
 package dev.glomers.runner.report.index;
 
+import static java.util.Comparator.comparingLong;
+
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
@@ -7,6 +9,7 @@ import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunClock;
+import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.report.analysis.CaseSummary;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.answer.Alternative;
@@ -17,8 +20,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -27,9 +32,11 @@ import java.util.stream.Stream;
 /**
  * All runs of an experiment whose metrics can be compared, because they had the same engine and clock.
  *
- * @param runs oldest first
+ * @param runs oldest first, but those of known commits in the order of their ancestry
  */
 public record History(List<Entry> runs) {
+    private static final int MAX_SUBJECT_LENGTH = 72;
+
     /** One run, with the repeats of each configuration by its id, which stays the same when a fixed option changes. */
     public record Entry(ListedRun listed, Run run, Map<String, List<CellRecord>> configurations) {
         private static Entry of(ListedRun listed, Run run) {
@@ -70,10 +77,27 @@ public record History(List<Entry> runs) {
             return SafeText.visible(version.isEmpty() ? run.manifest().runId() : version);
         }
 
-        /** {@code 20270103T132422Z, my-node 3f2a91c, "before"}. */
+        public String versionWithSubject() {
+            return version() + subject();
+        }
+
+        /** A space and the subject of the commit in brackets; empty if it is not known. */
+        private String subject() {
+            return ProvenanceLines.ofCommit(listed.summary().provenance(), RunManifest.SUBJECT)
+                    .map(subject -> " (" + SafeText.at(subject, MAX_SUBJECT_LENGTH) + ")")
+                    .orElse("");
+        }
+
+        private Optional<Long> ancestors() {
+            return ProvenanceLines.ofCommit(listed.summary().provenance(), RunManifest.ANCESTORS)
+                    .filter(count -> count.matches("\\d{1,18}"))
+                    .map(Long::valueOf);
+        }
+
+        /** {@code 20270103T132422Z, my-node 3f2a91c, "before" (Send batches)}. */
         public String label() {
             String version = ProvenanceLines.inWords(listed.summary().provenance());
-            return SafeText.visible(run.manifest().runId() + (version.isEmpty() ? "" : ", " + version));
+            return SafeText.visible(run.manifest().runId() + (version.isEmpty() ? "" : ", " + version)) + subject();
         }
     }
 
@@ -85,7 +109,21 @@ public record History(List<Entry> runs) {
         }
         Collection<List<Entry>> alike = CellGroup.by(all, Entry::setting).values();
         alike.forEach(Collections::reverse);
-        return alike.stream().filter(runs -> runs.size() > 1).map(History::new).toList();
+        return alike.stream()
+                .filter(runs -> runs.size() > 1)
+                .map(History::byAncestry)
+                .toList();
+    }
+
+    /** Each run of a commit follows those of its ancestors, whenever it ran. The other runs keep their places. */
+    private static History byAncestry(List<Entry> oldestFirst) {
+        Iterator<Entry> ofCommits = oldestFirst.stream()
+                .filter(run -> run.ancestors().isPresent())
+                .sorted(comparingLong(run -> run.ancestors().orElseThrow()))
+                .iterator();
+        List<Entry> runs = new ArrayList<>(oldestFirst);
+        runs.replaceAll(run -> run.ancestors().isPresent() ? ofCommits.next() : run);
+        return new History(runs);
     }
 
     /** {@code 30 runs on the simulator}. */

@@ -99,12 +99,9 @@ public record HistoryChart(History history, List<RunStep> steps) {
             for (int run : shown) {
                 samples.add(history.runs().get(run).shown(id, metric));
                 MetricChange change = changes.get(List.of(run, id, metric));
-                signs.append(
-                        history.runs().get(run).hasFailed(id) ? "x" : change == null ? " " : ExplorerData.sign(change));
+                signs.append(history.runs().get(run).hasFailed(id) ? "x" : change == null ? " " : "!");
             }
         }
-        ExplorerData.Column column = ExplorerData.Column.of(metric, samples);
-        column.changes().put(RUN, signs.toString());
-        return column;
+        return ExplorerData.Column.of(metric, samples, signs.toString());
     }
 }

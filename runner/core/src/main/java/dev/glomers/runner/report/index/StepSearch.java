@@ -7,7 +7,7 @@ import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.RunClock;
 import dev.glomers.runner.report.answer.Alternative;
 import dev.glomers.runner.report.effects.ChangeRule;
-import dev.glomers.runner.report.effects.ComparisonFamily;
+import dev.glomers.runner.report.effects.Contrast;
 import dev.glomers.runner.report.effects.MetricChange;
 import dev.glomers.runner.report.effects.Sample;
 import dev.glomers.runner.report.format.Axes;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds the steps in a history. {@link Steps} and neighbouring runs only show where a level moves. The tests before and after
- * are then judged as in a report, since runs with the same seeds have no noise, so any change would otherwise look certain.
+ * are then judged as {@code compare} does, since runs with the same seeds have no noise, so any change would otherwise look certain.
  */
 public record StepSearch(History history) {
     /** Smaller changes from one run to the next are left to {@link Steps}, which needs several runs on each side. */
@@ -38,7 +38,7 @@ public record StepSearch(History history) {
 
     /** @param isLevel whether the step is worth a mention even if the seeds are too few to make it clear */
     private record Candidate(
-            String configuration, int previous, int run, ComparisonFamily.Member sides, boolean isLevel) {}
+            String configuration, int previous, int run, Metric metric, Contrast sides, boolean isLevel) {}
 
     public List<RunStep> find(List<Metric> metrics) {
         List<RunStep> steps = new ArrayList<>();
@@ -59,10 +59,9 @@ public record StepSearch(History history) {
                 candidates.addAll(candidates(configuration, metric, points));
             }
         }
-        ComparisonFamily family = ComparisonFamily.of(
-                candidates.stream().map(Candidate::sides).toList(), Math.max(0, places - candidates.size()));
+        ChangeRule rule = ChangeRule.USUAL.among(places);
         for (Candidate each : candidates) {
-            MetricChange change = family.judge(each.sides());
+            MetricChange change = rule.judge(each.metric(), List.of(each.sides()));
             if (change.isClear() || change.isOpen() && each.isLevel()) {
                 Metric metric = change.metric();
                 String words = ", %s %s → %s%s"
@@ -109,14 +108,16 @@ public record StepSearch(History history) {
                         configuration,
                         previous.run(),
                         point.run(),
-                        new ComparisonFamily.Member(metric, before, after),
+                        metric,
+                        Contrast.of(before, after).orElseThrow(),
                         true));
             } else if (isJump) {
                 candidates.add(new Candidate(
                         configuration,
                         previous.run(),
                         point.run(),
-                        new ComparisonFamily.Member(metric, previous.sample(), point.sample()),
+                        metric,
+                        Contrast.of(previous.sample(), point.sample()).orElseThrow(),
                         isExact));
             }
         }

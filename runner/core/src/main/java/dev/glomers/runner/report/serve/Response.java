@@ -20,10 +20,11 @@ import org.apache.commons.io.function.IOConsumer;
  * @param headers all headers except Content-Length
  */
 record Response(int status, Map<String, String> headers, IOConsumer<OutputStream> body) {
-    private static final String NO_OTHER_SITES = "; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+    private static final String NO_OTHER_SITES = "; base-uri 'none'; form-action 'none'; frame-ancestors 'self'";
     /** What browsers allow reports to do, which have their own scripts. */
     static final String REPORT_POLICY = "default-src 'none'; style-src 'self' 'unsafe-inline'; "
-            + "script-src 'self' 'unsafe-inline'; connect-src 'self'; img-src 'self' data:" + NO_OTHER_SITES;
+            + "script-src 'self' 'unsafe-inline'; connect-src 'self'; img-src 'self' data:; frame-src 'self'"
+            + NO_OTHER_SITES;
 
     /** For files by harnesses and nodes. The only script that they can run is that of the bench's picture. */
     static final String UNTRUSTED_POLICY =

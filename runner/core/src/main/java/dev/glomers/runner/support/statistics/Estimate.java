@@ -17,14 +17,6 @@ public record Estimate(double value, double standardError, double degreesOfFreed
         return Math.sqrt(sumOfSquares(values) / (values.size() - 1) / values.size());
     }
 
-    /** The difference of the means of two independent samples with the same variance, as in Student's t-test. */
-    public static Estimate ofDifference(Collection<Double> before, Collection<Double> after) {
-        int freedom = before.size() + after.size() - 2;
-        double variance = (sumOfSquares(before) + sumOfSquares(after)) / freedom;
-        return new Estimate(
-                mean(after) - mean(before), Math.sqrt(variance / before.size() + variance / after.size()), freedom);
-    }
-
     private static double sumOfSquares(Collection<Double> values) {
         double mean = mean(values);
         return values.stream()

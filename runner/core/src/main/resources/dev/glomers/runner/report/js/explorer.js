@@ -1,5 +1,5 @@
 // Lets the reader choose a metric, an axis, lines and panels. Every other axis is pinned to one value, so that no mean mixes
-// configurations. The choice is in the address. ExplorerData has calculated all means, intervals and judgements.
+// configurations. The choice is in the address. ExplorerData has calculated all means and intervals.
 
 /** Values that span a larger factor get a logarithmic scale, unless the reader chooses. */
 const WIDEST_LINEAR = 30;
@@ -37,7 +37,7 @@ function viewOf(subject, chosen, dotsOf) {
     .map(point => ({
       step: on(by, point), line: on(lines, point), panel: on(panels, point),
       mean: metric.means[point], margin: metric.margins[point], limits: metric.limits[point] ?? [],
-      across: against?.means[point] ?? null, change: metric.changes[by.name]?.[point] ?? " ", dots: dotsOf(subject, point, metric),
+      across: against?.means[point] ?? null, change: by.links.length > 0 ? metric.steps[point] : " ", dots: dotsOf(subject, point, metric),
     }))
     .sort((one, other) => one.panel - other.panel || one.line - other.line || one.step - other.step);
   const measured = points.flatMap(point => point.dots.map(dot => dot.value));
@@ -75,15 +75,12 @@ function menusOf(subjects, view, choose) {
   ];
 }
 
-/** As Numbers.factor and MetricChange.brief write it. */
+/** As Numbers.factor writes it. */
 function ratioText(point, reference) {
   if (point.change === "x") return "✗";
-  if (point.change === " " || !reference) return "";
+  if (!reference || reference === point || !(point.mean > 0 && reference.mean > 0)) return "";
   const ratio = point.mean / reference.mean;
-  const size = point.mean > 0 && reference.mean > 0
-    ? `${Number(ratio.toPrecision(ratio >= 1 && ratio < 2 ? 3 : 2))} ×`
-    : point.mean > reference.mean ? "↑" : "↓";
-  return size + (point.change === "?" ? "?" : "");
+  return `${Number(ratio.toPrecision(ratio >= 1 && ratio < 2 ? 3 : 2))} ×`;
 }
 
 /** The numbers of the chart, with a row for each value of its axis and a column for each line. */
@@ -112,7 +109,7 @@ function numbersOf({by, lines, panels, points, metric, against}) {
   return [
     element("div", {class: "scroll", tabindex: 0, role: "region", "aria-label": "numbers of the chart"}, element("table", {class: "side-by-side"},
       element("thead", {}, element("tr", {}, element("td"), ...[...columns.keys()].map(name => heading("col", name)))), element("tbody", {}, ...rows))),
-    element("p", {class: "quiet"}, `Ratios are to the ${isHistory ? "run before a step" : "first mean of their column"}; those with ? may be chance.`),
+    element("p", {class: "quiet"}, `Ratios are to the ${isHistory ? "run before a step" : "first mean of their column"}. ± gives the 95 % confidence interval of a mean.`),
   ];
 }
 
@@ -135,7 +132,7 @@ function explanationOf(view, dotName) {
   if (view.values.length === 0) return "No test has measured this metric with these values.";
   return `A dot is one ${dotName}, and opens it.`
     + (view.against ? ` The dots of a configuration all stand at its mean of ${view.against.name}.` : "")
-    + (view.points.some(point => point.margin !== null) ? " Bars are 95 % confidence intervals of the means, dotted if cut off. Differences are judged seed by seed, with at least 99 % confidence." : "")
+    + (view.points.some(point => point.margin !== null) ? " Bars are 95 % confidence intervals of the arithmetic means, dotted if cut off." : "")
     + (view.limits.length > 0 ? ` Limit: ${view.limits.map(limit => shown(limit)).join(", ")}.` : "");
 }
 
@@ -145,7 +142,7 @@ function startExplorer(root, dotName, dotsOf, helpOf = () => "") {
   if (subjects.length === 0) return;
   const controls = element("div", {class: "controls"}), canvas = element("div", {class: "canvas"});
   const status = element("p", {class: "quiet", role: "status"}), table = element("div");
-  const numbers = element("details", {}, element("summary", {}, "The numbers of this chart"), table);
+  const numbers = element("details", {open: !root.dataset.of}, element("summary", {}, "The numbers of this chart"), table);
   let chosen = new URLSearchParams(), view, width;
   const save = element("button", {type: "button", onclick: () => element("a", {
     download: `${view.metric.name}-by-${view.by.name}.svg`,
@@ -177,7 +174,7 @@ function startExplorer(root, dotName, dotsOf, helpOf = () => "") {
     const isForThis = location.hash.includes("=") && (address.get("of") ?? undefined) === root.dataset.of;
     if (isForThis) chosen = address;
     if (isForThis || !view) draw();
-    if (isForThis) root.scrollIntoView({block: "nearest"});
+    if (isForThis) root.scrollIntoView({block: "start"});
   };
   root.replaceChildren(controls, canvas, status, numbers);
   addEventListener("hashchange", follow);

@@ -2,7 +2,7 @@
 
 function dotOfRun(subject, point, metric) {
   const runs = subject.axes[0], run = subject.points[point][0], value = metric.means[point];
-  const hasFailed = metric.changes[runs.name][point] === "x";
+  const hasFailed = metric.steps[point] === "x";
   return value === null ? [] : [{value, hasFailed, href: runs.links[run], words: `${runs.labels[run]}: ${shown(value)}${hasFailed ? ", tests failed" : ""}`}];
 }
 

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 final class AnswerTest {
@@ -61,20 +62,29 @@ final class AnswerTest {
                 Variation.of(new Run(folder, SampleRuns.manifest("trial", "Which?", List.of()), records), choice));
     }
 
-    private Answer compared() {
-        return answers().get(0);
+    private Finding finding() {
+        return answers().get(0).findings().get(0);
     }
 
     private List<String> rows() {
-        return compared().table().rows().stream()
+        return finding().table().rows().stream()
                 .map(row -> row.entries().stream()
-                        .map(entry -> (entry.text() + (entry.isBest() ? "* " : " ") + entry.ratio()).strip())
+                        .map(entry -> (entry.text() + " " + entry.remark()).strip())
                         .collect(joining(" | ", row.text() + ": ", "")))
                 .toList();
     }
 
+    /** The failures, and the first finding with its second sentence. */
+    private List<String> sentences() {
+        return Stream.concat(
+                        answers().get(0).failures().stream(),
+                        Stream.of(finding().sentence(), finding().qualifications()))
+                .filter(sentence -> !sentence.isEmpty())
+                .toList();
+    }
+
     private void assertSentences(String... expected) {
-        assertEquals(List.of(expected), compared().sentences());
+        assertEquals(List.of(expected), sentences());
     }
 
     private List<SampleCells> lastRepeats() {
@@ -93,40 +103,45 @@ final class AnswerTest {
     }
 
     private void assertSays(String part) {
-        String text = String.join(" ", compared().sentences()) + " "
-                + compared().table().note();
+        String text = sentences() + " " + finding().evidence() + " " + finding().notes();
         assertTrue(text.contains(part), text);
     }
 
     @Test
-    void sentencesNameTheBestDesignOrTheGrowthAndAlwaysWhereTheOrderReverses() {
+    void anOrderThatReversesHasNoWinner() {
+        addSteady("tree", "node-count=5", 4);
+        addSteady("star", "node-count=5", 2);
+        addSteady("tree", "node-count=20", 16);
+        addSteady("star", "node-count=20", 48);
+
+        assertEquals(List.of("tree: 4 | 16", "star: 2 | 48"), rows());
+        assertSentences(
+                "In the number of messages per operation, tree beats star with 20 nodes, but loses to it with 5 nodes.");
+        assertEquals("node-count", finding().lines().orElseThrow().name());
+    }
+
+    @Test
+    void aMeanOverProgramsIsGivenOnlyAsAFactorAndTheAxisThatMattersIsNamed() {
         addSteady("tree", "node-count=5", 4);
         addSteady("star", "node-count=5", 2);
         addSteady("tree", "node-count=20", 16);
         addSteady("star", "node-count=20", 32);
-        String reversal = "The order reverses: star beats tree with 5 nodes, but loses to it with 20 nodes.";
-
-        assertEquals(List.of("tree: 4 | 16*", "star: 2* 0.5 × | 32 2 ×"), rows());
-        assertSentences(
-                "star has the fewest messages per operation with 5 nodes (2 against 4 for tree); tree has the fewest with 20 nodes (16 against 32 for star).",
-                reversal);
-
         choose("node-count", Metric.MSGS_PER_OP);
+
         assertSentences(
-                "From 5 to 20 nodes, the messages per operation rose 4 × for tree (4 → 16, 2 × per doubling); rose 16 × for star (2 → 32, 4 × per doubling).",
-                reversal);
+                "As the node count goes from 5 to 20, the number of messages per operation rises 8 times on average.",
+                "That depends on the design: it rises 16 times for star, and rises 4 times for tree.");
     }
 
     @Test
-    void severalMetricsNameTheDesignsThatNoOtherBeatsInAll() {
-        addLimited("gossip", "node-count=5", 8, 100);
-        addLimited("flood", "node-count=5", 16, 200);
-        addLimited("star", "node-count=5", 2, 300);
-        addLimited("epoch", "node-count=5", 1, 500);
-        addLimited("late", "node-count=5", 0.5, 900);
-        choice = new ReportChoice(List.of(Metric.MSGS_PER_OP.label(), Metric.STABLE_MAX.label()), "node");
+    void aLeadInOnlyOneSettingIsNotCalledALead() {
+        List.of("relay", "gossip").forEach(design -> addSteady(design, "partition-shape=halves", 20));
+        addSteady("relay", "partition-shape=bridge", 2);
+        addSteady("gossip", "partition-shape=bridge", 20);
 
-        assertSays("the best trade-offs are epoch, star and gossip, in the order");
+        assertSentences(
+                "In the number of messages per operation, relay beats gossip with partition-shape bridge (2 against 20),"
+                        + " but not clearly with partition-shape halves.");
     }
 
     @Test
@@ -136,8 +151,8 @@ final class AnswerTest {
         addSteady("flood", "topology=total", 200);
         choose("topology", Metric.MSGS_PER_OP);
 
-        assertSays("topology tree4 has the fewest messages per operation (10 against 30 for topology grid).");
-        assertSays("rose most under topology total");
+        assertSentences(
+                "topology tree4 has the fewest messages per operation: 10, against 30 for the next best (topology grid).");
     }
 
     @Test
@@ -150,110 +165,118 @@ final class AnswerTest {
         choose("nemesis", Metric.MSGS_PER_OP);
 
         assertEquals("kill: ✗ 2 1/3 not valid | 2", rows().get(1));
-        assertEquals("retry passes all its tests.", compared().sentences().get(0));
-    }
-
-    @Test
-    void theFigureOfAFaultThatBreaksTheTestsIsNotLeftOutOfTheSentence() {
-        List.of("none", "pause").forEach(fault -> addSteady("raft", "nemesis=" + fault, 2));
-        addSteady("raft", "nemesis=kill", 9);
-        lastRepeats().forEach(cell -> cell.ended(CellStatus.INVALID, 1, "Lost 1 element."));
-        choose("nemesis", Metric.MSGS_PER_OP);
-
-        assertSays("All tests with no faults or pauses pass.");
-        assertSays("(at worst 2 → 2) where the tests are valid, and was 9 with kills.");
-    }
-
-    @Test
-    void levelDesignsAreToldWhereTheirMeansDiffer() {
-        addLimited("crdt", "node-count=5", 1, 100);
-        addLimited("shared", "node-count=5", 7, 100);
-        choose("node", Metric.STABLE_MAX);
-
-        assertSays(
-                "Another metric tells them apart: crdt has the fewest messages per operation (1 against 7 for shared).");
+        assertEquals(
+                List.of("With kills, naive fails in 1 of 3 tests.", "retry passes all its tests."),
+                answers().get(0).failures());
+        assertSays("This covers 1 of 2 settings.");
     }
 
     @Test
     void aLimitThatHoldsBelowOneHopIsQualified() {
-        List.of(10, 400).forEach(latency -> addLimited("star", "workload=broadcast latency=" + latency, 1, 300));
+        List.of(10, 20)
+                .forEach(latency -> addLimited("star", "workload=broadcast latency=" + latency, 1, latency / 2.0));
         choose("latency", Metric.STABLE_MAX);
+        assertEquals(List.of(), finding().caveats());
 
-        assertSays("holds throughout. That is by Maelstrom's measure, which is too low here.");
+        addLimited("star", "workload=broadcast latency=400", 1, 300);
+        assertTrue(finding().qualifications().startsWith("The limit may hold only because"));
     }
 
     @Test
-    void aCurveWithAKneeGetsNoFactorPerDoubling() {
-        addSteady("tree", "node-count=2", 40);
-        addSteady("tree", "node-count=4", 40);
-        addSteady("tree", "node-count=8", 10);
-        choose("node-count", Metric.MSGS_PER_OP);
+    void aLatencyThatLeavesOutUnservedRequestsSaysSoBesideItsFigure() {
+        List.of("none", "kill").forEach(fault -> addSteady("raft", "nemesis=" + fault, 1));
+        cells.forEach(
+                cell -> cell.with(Metric.OP_P99, 100 + cells.indexOf(cell)).with(Metric.SERVED_FRACTION, 1));
+        choose("nemesis", Metric.OP_P99);
+        assertEquals(List.of(), finding().caveats());
 
-        assertSays("(40 → 10, unevenly, with the largest step from 4 to 8 nodes)");
+        lastRepeats().forEach(cell -> cell.with(Metric.SERVED_FRACTION, 0.43));
+        assertEquals(
+                List.of("This leaves out the unserved requests, up to 57 % of all."),
+                finding().caveats());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            node-count=5 10 25 50  | 5.8 17 52 109 | rises linearly from 5.8 to 109, by about 2.3 for each further node.
+            node-count=3 5 9 17    | 6 20 72 272   | rises with its square, from 6 to 272.
+            node-count=2 4 8 64    | 10 20 30 60   | rises from 10 to 60, by about 10 with each doubling.
+            flush=50ms 100ms 400ms | 8 4 1         | falls in inverse proportion, from 8 to 1.
+            rate=10 20 40          | 3 5 9         | rises linearly from 3 to 9.
+            node-count=1 3 9       | 7 8.5 22      | As the node count goes from 1 to 9, the number of messages per operation rises 3.1 times, from 7 to 22.
+            node-count=2 4 8       | 40 40 10      | falls by 75 %, from 40 to 10.
+            node-count=1 2 3       | 10 90 10      | rises from 10 with 1 node to 90 with 2 nodes, and then falls to 10 with 3 nodes.
+            node-count=5 25        | 10 10.2       | stays about the same, at 10.
+            """)
+    void aNumericAxisGetsTheFormThatFitsOrElseItsEnds(String axis, String means, String expected) {
+        String name = axis.split("=", 2)[0];
+        String[] values = axis.split("=", 2)[1].split(" ", -1);
+        for (int i = 0; i < values.length; i++) {
+            addSteady("tree", name + "=" + values[i], Double.parseDouble(means.split(" ", -1)[i]));
+        }
+        choose(name, Metric.MSGS_PER_OP);
+
+        assertSays(expected);
     }
 
     @Test
-    void noiseNamesNoWorstFaultButGetsABound() {
+    void noiseNamesNoWorstFaultButGetsAnInterval() {
         add("raft", "nemesis=none", 10, 11, 12);
         add("raft", "nemesis=kill", 14, 10, 13);
         add("raft", "nemesis=pause", 11, 16, 12);
         choose("nemesis", Metric.MSGS_PER_OP);
 
-        assertSays("did not get clearly worse under any fault (at worst 11 → 13");
-
-        cells.clear();
-        add("raft", "nemesis=none", 100, 101, 102);
-        add("raft", "nemesis=kill", 104, 110, 107);
-        assertSays("showed no clear change (101 → 107, and the true means very likely differ by less than");
+        assertSays("Under pauses, the number of messages per operation appears to rise by 17 %, from 11 to 12.8,"
+                + " and it also appears to do so under kills, but that may be chance.");
+        assertSays("The difference is +17 % (95 % interval: −");
     }
 
     @Test
-    void aLargeChangeOfSingleTestsDoesNotSoundHarmless() {
+    void aLargeChangeOfSingleTestsSoundsNeitherHarmlessNorCertain() {
         add("raft", "nemesis=none", 10);
         add("raft", "nemesis=kill", 340);
-        add("raft", "nemesis=pause", 11);
+        add("raft", "nemesis=pause", 10.2);
         choose("nemesis", Metric.MSGS_PER_OP);
 
-        assertSays("may have risen most under kills (10 → 340");
+        assertSentences("Under kills, the number of messages per operation appears to rise 34 times, from 10 to 340.");
+        assertSays("chance is not ruled out");
+        assertTrue(finding().isOpen());
     }
 
     @Test
-    void aTimeOverTheLatencyGetsItsSlopeAndTheLastValueWithinItsLimit() {
+    void aLimitHoldsUpToTheLastValueBeforeItsFirstMiss() {
         for (int latency : List.of(0, 50, 100, 200)) {
             addLimited("star", "latency=" + latency, 1, 2 * latency);
             addLimited("line", "latency=" + latency, 1, 8 * latency);
         }
         choose("latency", Metric.STABLE_MAX);
 
-        assertEquals(4, rows().size());
-        assertSays("rose for line (0 → 1,600 ms, on average 8 ms for each ms of latency)");
-        assertSays("holds throughout for star; holds up to 50 ms of latency (not with 100) for line.");
+        assertEquals(
+                List.of(
+                        "The limit stable-latency.max < 600 ms holds for line up to 50 ms of latency."
+                                + " With 100 ms of latency, line misses it in all 3 tests.",
+                        "star passes all its tests."),
+                answers().get(0).failures());
     }
 
     @Test
-    void aBentCurveGetsNoSlope() {
-        List.of(10, 50, 100).forEach(latency -> addLimited("star", "latency=" + latency, 1, latency == 100 ? 90 : 0));
-        choose("latency", Metric.STABLE_MAX);
-        assertSays("(0 → 90 ms, unevenly, with the largest step from ");
-    }
-
-    @Test
-    void aLimitThatIsMissedInBetweenIsNoThresholdAndThePeakIsNamed() {
+    void aLimitThatIsMissedInBetweenIsNoThreshold() {
         List.of(1, 2, 3).forEach(nodes -> addLimited("star", "node-count=" + nodes, 1, nodes == 2 ? 900 : 100));
         choose("node-count", Metric.STABLE_MAX);
 
-        assertSays("(100 → 100 ms, but 900 ms with 2 nodes)");
-        assertSays("holds with 1 or 3 nodes (not with 2).");
+        assertEquals(
+                List.of("With 2 nodes, all 3 tests miss the limit stable-latency.max < 600 ms."),
+                answers().get(0).failures());
     }
 
     @Test
     void theRangeEndsWhereTestsFailAndTheirFiguresAreStillShown() {
-        List.of(10, 20, 90).forEach(latency -> addSteady("star", "latency=" + latency, latency));
+        List.of(10, 30, 90).forEach(latency -> addSteady("star", "latency=" + latency, latency));
         lastRepeats().get(0).ended(CellStatus.INVALID, 1, "No cas succeeded.");
 
         assertSentences(
-                "The tests are valid up to 20 ms of latency (not with 90 in 1 of 3 tests).",
-                "From 10 to 20 ms of latency, the messages per operation rose 2 × (10 → 20) where the tests are valid, and was 90 with 90 ms of latency.");
+                "All tests are valid up to 30 ms of latency. With 90 ms of latency, 1 of 3 tests fails.",
+                "As the network's latency goes from 10 to 30 ms, the number of messages per operation rises 3 times, from 10 to 30.");
         assertEquals("✗ 90 ms of latency: ✗ 90 1/3 not valid", rows().get(2));
     }
 
@@ -262,50 +285,40 @@ final class AnswerTest {
         addSteady("star", "nemesis=kill", 6);
         addSteady("star", "nemesis=none", 2);
         addSteady("star", "nemesis=pause", 3);
-        assertSentences("Compared with no faults, the messages per operation rose most under kills (2 → 6, 3 ×).");
+        addSteady("star", "nemesis=loss", 2);
 
-        add("star", "nemesis=partition", 2, 9, 4);
-        assertSays("in no clear order (at worst ");
-        assertEquals("partition: 5 2.5 ×?", rows().get(3));
+        assertSentences(
+                "Under kills, the number of messages per operation rises 3 times, from 2 to 6, and it also rises under pauses.");
     }
 
     @Test
-    void manySettingsGetTheRangeOfEachFaultThatHurts() {
-        for (int nodes = 2; nodes <= 6; nodes++) {
+    void theSentenceIsAsLongForManySettingsAsForOne() {
+        for (int nodes = 2; nodes <= 40; nodes++) {
             addSteady("star", "nemesis=none node-count=" + nodes, 1);
-            addSteady("star", "nemesis=pause node-count=" + nodes, nodes == 6 ? 2 : 1);
-            addSteady("star", "nemesis=kill node-count=" + nodes, nodes);
+            addSteady("star", "nemesis=kill node-count=" + nodes, 3);
         }
         choose("nemesis", Metric.MSGS_PER_OP);
-        assertSays("rose under kills (2 × to 6 ×); under pauses (2 × in 1 of 5 settings).");
+
+        assertSentences("Under kills, the number of messages per operation rises 3 times, from 1 to 3.");
     }
 
     @Test
-    void aMetricThatIsZeroOrMissingIsSaidToBe() {
-        List.of("none", "kill").forEach(fault -> addSteady("star", "nemesis=" + fault, 2));
+    void aLostValueIsAProofThatNeedsNoMoreRepeats() {
+        List.of("none", "partition").forEach(fault -> addSteady("star", "nemesis=" + fault, 2));
         choose("nemesis", Metric.LOST_COUNT);
-        assertSentences("No test measured lost-count.");
+        assertSays("was not measured");
 
         cells.forEach(cell -> cell.with(Metric.LOST_COUNT, 0));
-        assertSentences("The number of lost values stayed at 0 in all 6 tests.");
+        assertSentences("The number of lost values is 0 in all 6 tests.");
 
-        lastRepeats().get(0).with(Metric.LOST_COUNT, 1).ended(CellStatus.INVALID, 1, "Lost 1 element.");
-        assertEquals(List.of("no faults: 0", "✗ kill: ✗ 0.3 ↑?"), rows());
-    }
-
-    @Test
-    void aSweepIsWonByTheBestValueWithinTheLimits() {
-        addLimited("star", "flush=1.5s", 1, 1600);
-        addLimited("star", "flush=50ms", 4, 200);
-        addLimited("star", "flush=250ms", 2, 400);
-
-        assertEquals(
-                List.of(
-                        "flush 50ms: 4 | 200*",
-                        "flush 250ms: 2* 0.5 × | 400 2 ×",
-                        "▲ flush 1.5s: 1 0.25 × | ▲ 1,600 8 ×"),
-                rows());
-        assertSays("Of those that pass, flush 250ms has the fewest messages per operation");
+        lastRepeats()
+                .forEach(cell -> cell.with(Metric.LOST_COUNT, 15 * cells.indexOf(cell) - 29)
+                        .ended(CellStatus.INVALID, 1, "Lost."));
+        assertSentences(
+                "With partitions, all 3 tests lose values.",
+                "The number of lost values is 16 to 46 in 3 tests, and 0 in 3 others.");
+        assertEquals("", finding().evidence());
+        assertFalse(finding().isOpen());
     }
 
     @Test
@@ -314,14 +327,13 @@ final class AnswerTest {
         lastRepeats().forEach(cell -> cell.named("tree"));
         addSteady("b", "latency=10", 2);
         lastRepeats().forEach(cell -> cell.named("star").seeded(cells.indexOf(cell)));
-        assertEquals(List.of("tree: 4", "star: 2* 0.5 ×"), rows());
+        assertSentences("star has the fewest messages per operation: 2, against 4 for tree.");
 
         lastRepeats().forEach(cell -> cell.with(Map.of("latency", "50")));
         assertEquals(List.of(), answers());
 
         choose("case", Metric.MSGS_PER_OP);
-        assertEquals(List.of("tree: 4", "star: 2* 0.5 ×"), rows());
-        assertSays("The cases also differ in latency.");
+        assertEquals(List.of("The cases also differ in latency."), finding().caveats());
     }
 
     @Test
@@ -333,18 +345,19 @@ final class AnswerTest {
             }
         }
         choose("node-count", Metric.MSGS_PER_OP);
-        assertEquals(List.of("3 nodes: 12 | 15", "6 nodes: 24 2 × | 30 2 ×"), rows());
+        assertEquals(List.of("3 nodes: 12 | 15", "6 nodes: 24 | 30"), rows());
     }
 
     @ParameterizedTest
     @EnumSource(names = {"STABLE_P50", "OP_P50"})
     void aLatencyBelowOneHopIsExplained(Metric latency) {
         List.of("gossip", "tree").forEach(design -> addSteady(design, "workload=broadcast latency=100", 1));
+        choose("node", latency);
         cells.forEach(cell -> cell.with(latency, 40));
         assertSays("overtaking");
 
         cells.forEach(cell -> cell.with(latency, 200));
-        assertFalse(compared().table().note().contains("overtaking"));
+        assertFalse(finding().notes().toString().contains("overtaking"));
     }
 
     @Test
@@ -353,23 +366,35 @@ final class AnswerTest {
         add("star", "nemesis=kill", 7, 5, 6);
         add("flood", "nemesis=kill", 40, 60, 50);
 
-        assertEquals(List.of("tree: 5", "star: 6 1.2 ×?", "flood: 50 10 ×"), rows());
-        assertSentences("tree may have the fewest messages per operation (5 against 6 for star).");
-        assertTrue(((CaseAnswer) compared()).isOpen());
+        assertSentences("tree and star tie for the fewest messages per operation: 4.93, against 49.3 for flood.");
     }
 
     @Test
-    void aDesignThatFailedOneRepeatHasNoNumberAndDoesNotLead() {
+    void aDesignThatFailedOneRepeatNeverWins() {
         addSteady("lossy", "node-count=5", 1);
         cells.get(0).ended(CellStatus.INVALID, 1, "Lost 1 element.");
         addSteady("tree", "node-count=5", 4);
         addSteady("star", "node-count=5", 2);
 
-        assertEquals(List.of("✗ lossy: ✗ 1 1/3 not valid", "tree: 4", "star: 2* 0.5 ×"), rows());
+        assertEquals(List.of("✗ lossy: ✗ 1 1/3 not valid", "tree: 4", "star: 2"), rows());
         assertSentences(
-                "tree and star pass all their tests.",
                 "lossy fails in 1 of 3 tests.",
-                "Of those that pass, star has the fewest messages per operation (2 against 4 for tree).");
+                "tree and star pass all their tests.",
+                "Of those that pass, star has the fewest messages per operation: 2, against 4 for tree.");
+    }
+
+    @Test
+    void aDesignWithADeadNodeInOneSettingWinsInNone() {
+        for (String fault : List.of("none", "kill")) {
+            addSteady("chatty", "nemesis=" + fault, 4);
+            addSteady("fragile", "nemesis=" + fault, 2);
+        }
+        lastRepeats().get(0).withDeadNode();
+
+        assertSentences(
+                "With kills, fragile stops serving in 1 of 3 tests.",
+                "chatty passes all its tests.",
+                "The number of messages per operation is 4 for chatty.");
     }
 
     @Test
@@ -378,14 +403,49 @@ final class AnswerTest {
         cells.get(0).ended(CellStatus.UNKNOWN, 2, "No cas succeeded.");
         add("star", "nemesis=kill", 2, 2, 2, 2);
 
-        assertEquals(List.of("? tree: 4", "star: 2* 0.5 ×"), rows());
+        assertEquals(List.of("? tree: 4", "star: 2"), rows());
+        assertSays("star has the fewest");
+
+        addSteady("lossy", "nemesis=kill", 1);
+        lastRepeats().get(0).ended(CellStatus.INVALID, 1, "Lost 1 element.");
+        assertSays("tree and star pass all their tests, except for 1 without a verdict.");
     }
 
     @Test
     void designsThatShareNoSettingAreNotCompared() {
         addSteady("tree", "latency=10", 4);
         addSteady("star", "latency=100", 2);
-        assertSentences();
+        assertSentences("The number of messages per operation ranges from 2 to 4.");
+    }
+
+    @Test
+    void oneNoisySettingAmongCalmOnesIsNotCalledClear() {
+        for (int nodes = 1; nodes <= 18; nodes++) {
+            add("echo", "latency=10 node-count=" + nodes, 1000, 1001, 999);
+            add(
+                    "echo",
+                    "latency=20 node-count=" + nodes,
+                    nodes == 1 ? new double[] {1100, 1120, 1140} : new double[] {900, 1010, 1100});
+        }
+        choose("latency", Metric.MSGS_PER_OP);
+
+        assertSays("stays about the same");
+        assertEquals("", finding().qualifications());
+    }
+
+    @Test
+    void aFindingDoesNotDependOnOtherCases() {
+        add("raft", "latency=10", 40, 58, 47);
+        add("raft", "latency=100", 393, 505, 430);
+        cells.forEach(cell -> cell.named("lin-kv"));
+        String alone = finding().sentence() + finding().evidence();
+        for (int nodes = 1; nodes <= 40; nodes++) {
+            add("gossip", "node-count=" + nodes, 5, 9, 7);
+            lastRepeats().forEach(cell -> cell.named("broadcast"));
+        }
+
+        assertTrue(alone.contains("rises 9.2 times"), alone);
+        assertEquals(alone, finding().sentence() + finding().evidence());
     }
 
     @Test
@@ -417,6 +477,6 @@ final class AnswerTest {
         assertFalse(markup.matcher(Files.readString(page)).find());
         assertFalse(markup.matcher(Files.readString(page.resolveSibling("report.md")))
                 .find());
-        assertFalse((rows() + " " + compared().sentences()).contains("\u001b"));
+        assertFalse((rows() + " " + sentences()).contains("\u001b"));
     }
 }

@@ -3,7 +3,6 @@ package dev.glomers.runner.cli.summary;
 import dev.glomers.bench.support.WordWrap;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;
-import dev.glomers.runner.report.answer.Answer;
 import dev.glomers.runner.report.answer.AnswerTable;
 import dev.glomers.runner.support.DisplayWidth;
 import java.util.ArrayDeque;
@@ -13,9 +12,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** An answer with some or all of its rows. Columns that do not fit continue in a further table below. */
-record AnswerText(
-        Terminal terminal, String title, AnswerTable table, List<String> sentences, List<AnswerTable.Row> rows) {
+/** A table in the terminal. Columns that do not fit continue in a further table below. */
+record TableText(Terminal terminal, AnswerTable table) {
     private static final int GAP = 2;
     private static final List<Integer> BAR_WIDTHS = List.of(12, 6, 3);
 
@@ -48,8 +46,8 @@ record AnswerText(
             return count > lines.size() ? " ".repeat(width()) : lines.get(lines.size() - count);
         }
 
-        Block below(String heading) {
-            Stream<String> top = WordWrap.lines(heading, "", Math.max(MIN_HEADING_COLUMNS, width())).stream()
+        Block below(String heading, int minWidth) {
+            Stream<String> top = WordWrap.lines(heading, "", Math.max(minWidth, width())).stream()
                     .map(String::strip)
                     .filter(line -> !line.isEmpty());
             return of(
@@ -59,32 +57,15 @@ record AnswerText(
         }
     }
 
-    /** Leaves out rows beyond the maximum, passing ones first, and says so. The sentences still cover them. */
-    static AnswerText of(Terminal terminal, Answer answer, int maxRows) {
-        AnswerTable table = answer.table();
-        List<AnswerTable.Row> rows = SummaryTable.mostUrgent(table.rows(), maxRows, AnswerText::urgency).stream()
-                .map(table.rows()::get)
-                .toList();
-        return new AnswerText(terminal, answer.name(), table, answer.sentences(), rows);
+    void print() {
+        parts().forEach(part -> part.lines().forEach(line -> terminal.println(line.stripTrailing())));
+        if (!table.note().isEmpty()) {
+            terminal.text(table.note(), Style.FAINT);
+        }
     }
 
-    private static Style urgency(AnswerTable.Row row) {
-        boolean hasFailed = Stream.concat(
-                        Stream.of(row.mark()), row.entries().stream().map(AnswerTable.Entry::mark))
-                .anyMatch(mark -> !mark.isAsExpected() && !mark.isAbsent());
-        return hasFailed ? Style.BAD : Style.GOOD;
-    }
-
-    List<String> lines() {
-        return terminal.linesOf(screen -> {
-            String caption = ((title.isEmpty() ? "" : title + ": ") + table.note()).strip();
-            if (!caption.isEmpty()) {
-                screen.text(caption, Style.FAINT);
-            }
-            parts().forEach(part -> part.lines().forEach(line -> screen.println(line.stripTrailing())));
-            SummaryTable.printMore(screen, table.rows().size() - rows.size(), " rows");
-            sentences.forEach(screen::text);
-        });
+    boolean fitsAcross() {
+        return parts(0).size() == 1;
     }
 
     /** The first metric gets the longest bars that do not break the table into more parts. */
@@ -106,10 +87,12 @@ record AnswerText(
             List<Block> columns = new ArrayList<>();
             for (int below = 0; below < count; below++) {
                 columns.add(column(heading * count + below, heading == 0 ? barWidth : 0)
-                        .below(table.subheadings().get(below)));
+                        .below(table.subheadings().get(below), MIN_HEADING_COLUMNS));
             }
             for (Block part : filled(columns, room)) {
-                metrics.add(part.below(table.headings().get(heading)));
+                metrics.add(part.below(
+                        table.headings().get(heading),
+                        table.headings().size() == 1 ? room - GAP : MIN_HEADING_COLUMNS));
             }
         }
         return filled(metrics, room).stream().map(names::beside).toList();
@@ -117,7 +100,7 @@ record AnswerText(
 
     private Block labels() {
         return Block.of(
-                rows.stream()
+                table.rows().stream()
                         .map(row -> DisplayWidth.clipped(Terminal.printable(row.text()), terminal.columns() / 2))
                         .toList(),
                 false);
@@ -125,20 +108,16 @@ record AnswerText(
 
     private Block column(int index, int barWidth) {
         List<AnswerTable.Entry> entries =
-                rows.stream().map(row -> row.entries().get(index)).toList();
+                table.rows().stream().map(row -> row.entries().get(index)).toList();
         Block values = Block.of(entries.stream().map(AnswerTable.Entry::text).toList(), true);
-        double largest = rows.stream()
-                .flatMap(row -> row.entries().stream().limit(table.subheadings().size()))
-                .mapToDouble(AnswerTable.Entry::mean)
-                .max()
-                .orElse(0);
+        double largest = table.largest();
         Block bars = Block.of(
                 entries.stream()
-                        .map(entry -> entry.mean() > 0 ? bar(barWidth * entry.mean() / largest) : "")
+                        .map(entry -> entry.mean() > 0 ? bar(barWidth * (entry.mean() / largest)) : "")
                         .toList(),
                 false);
         return values.beside(
-                        Block.of(entries.stream().map(AnswerTable.Entry::ratio).toList(), true))
+                        Block.of(entries.stream().map(AnswerTable.Entry::remark).toList(), true))
                 .beside(bars);
     }
 

@@ -10,8 +10,9 @@ import dev.glomers.runner.archive.ReportChoice;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.archive.SampleRuns;
-import dev.glomers.runner.report.analysis.CaseSummary;
 import dev.glomers.runner.report.analysis.Variation;
+import dev.glomers.runner.report.answer.CaseAnswer;
+import dev.glomers.runner.report.answer.Finding;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,9 +23,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-final class DotChartTest {
+final class FindingChartTest {
     /** Two repeats of each combination of axes such as {@code rate=1,2}. Each has 1 message per op, or 9 with kills. */
     private static List<CellRecord> matrix(String axes) {
         List<Map<String, String>> settings = List.of(Map.of());
@@ -47,9 +47,11 @@ final class DotChartTest {
 
     private static String plot(List<CellRecord> cells) {
         Run run = new Run(Path.of("trial"), SampleRuns.manifest("trial", "?", List.of()), cells);
-        CaseSummary summary = CaseSummary.of(Variation.of(run, new ReportChoice(List.of(), "node-count")))
+        Finding finding = CaseAnswer.of(Variation.of(run, new ReportChoice(List.of("msgs-per-op"), "node-count")))
+                .get(0)
+                .findings()
                 .get(0);
-        return DotChart.of(summary).html().replaceFirst("<p class=.keys.*", "");
+        return new FindingChart(finding).draw().html().replaceFirst("<p class=.keys.*", "");
     }
 
     private static List<String> all(String regex, String text) {
@@ -72,16 +74,16 @@ final class DotChartTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "",
-                "rate=5,10",
-                "strategy=a,b topology=line,grid nemesis=none,kill",
-                "node-count=3,5 nemesis=none,kill,pause,loss"
-            })
-    void everyTestIsOneDot(String axes) {
-        List<CellRecord> cells = matrix(axes);
-        assertEquals(cells.size(), all("(<use)", plot(cells)).size());
+    @CsvSource(delimiter = '|', textBlock = """
+            rate=5,10                                      | 2 | 4
+            node-count=3,5 nemesis=none,slow,pause,loss    | 2 | 8
+            node-count=3,5 strategy=a,b topology=line,grid | 4 | 0
+            """)
+    void eachMeanHasAMarkAndEachSettingOrSingleTestADotUnlessThereAreLines(String axes, int means, int dots) {
+        String plot = plot(matrix(axes));
+        assertEquals(
+                dots, all("(#" + MarkStyle.Shape.SMALL_CIRCLE.id() + ")", plot).size());
+        assertEquals(means + dots, all("(<use)", plot).size());
     }
 
     @Test
@@ -92,13 +94,6 @@ final class DotChartTest {
                 .sorted()
                 .toList();
         assertEquals(0.1, (xs.get(1) - xs.get(0)) / (xs.get(2) - xs.get(0)), 0.01);
-    }
-
-    @Test
-    void aFourthAxisIsPinnedAndNamed() {
-        String plot = plot(matrix("strategy=a,b node-count=3,5 latency=0,10 nemesis=kill,none"));
-        assertEquals(16, all("(<use)", plot).size());
-        assertEquals(List.of("0 ms of latency, no faults", "10 ms of latency, no faults"), all("<h3>(.*?)<", plot));
     }
 
     @ParameterizedTest

@@ -1,0 +1,141 @@
+package dev.glomers.runner.report.answer;
+
+import dev.glomers.bench.plan.TestOption;
+import dev.glomers.bench.support.Enumeration;
+import dev.glomers.bench.workload.Workloads;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.runner.archive.CellGroup;
+import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.report.analysis.CaseSummary;
+import dev.glomers.runner.report.analysis.Dimension;
+import dev.glomers.runner.report.analysis.Parameter;
+import dev.glomers.runner.report.effects.ChangeRule;
+import dev.glomers.runner.report.effects.Sample;
+import dev.glomers.runner.report.format.Axes;
+import dev.glomers.runner.report.format.Numbers;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+
+/** What limits a finding. Only the caveats that change the answer stand beside it. */
+record Caveats(Finding finding) {
+    /** The harness holds a request for up to one network latency behind a slower message. A round trip takes two. */
+    private static final double HELD_LATENCIES = 1.5;
+
+    /** Shorter latencies consist mostly of the delay that the harness gives each message. */
+    private static final double HARNESS_DELAY_MS = 5;
+
+    /** Fewer unserved requests than this share do not even reach the 99th percentile. */
+    private static final double UNSERVED_SHARE = 0.01;
+
+    List<String> decisive() {
+        List<String> caveats = new ArrayList<>();
+        CaseSummary summary = finding.summary();
+        finding.comparison()
+                .filter(it -> finding.statement().effect().isPresent()
+                        && it.settings().size() < finding.contests().size())
+                .ifPresent(it -> caveats.add("This covers %s of %s. The others lack a value, or have failed tests."
+                        .formatted(
+                                it.settings().size(),
+                                Plural.of(finding.contests().size(), "setting"))));
+        double unserved = configurations()
+                .mapToDouble(tests ->
+                        1 - Sample.meanOf(tests.cells(), Metric.SERVED_FRACTION).orElse(1.0))
+                .max()
+                .orElse(0);
+        if (finding.metric().isResponseTime() && unserved >= UNSERVED_SHARE) {
+            caveats.add("This leaves out the unserved requests, up to " + Numbers.percent(unserved) + " of all.");
+        }
+        if (!summary.confounders().isEmpty() && summary.by().isOfPrograms()) {
+            caveats.add("The cases also differ in " + Enumeration.and(summary.confounders()) + ".");
+        }
+        double lowestLimit =
+                Numbers.limits(summary.cells(), finding.metric()).stream().reduce(Double.POSITIVE_INFINITY, Math::min);
+        if (waitsInLine()
+                && isBelowOneHop()
+                && configurations().anyMatch(tests -> {
+                    double hop = longestHoldMs(tests.cells().get(0));
+                    double mean = tests.mean(finding.scale());
+                    return mean < Math.min(hop, lowestLimit) && mean + hop >= lowestLimit;
+                })) {
+            caveats.add("The limit may hold only because reads wait behind other messages, unless overtaking is on.");
+        }
+        return caveats;
+    }
+
+    List<String> others() {
+        Metric metric = finding.metric();
+        List<String> notes = new ArrayList<>();
+        if (CellGroup.areRepeated(CellGroup.of(finding.summary().cells()))
+                || finding.contests().size() > 1) {
+            notes.add(
+                    "The figures are " + (finding.scale().isLogarithmic() ? "geometric " : "") + "means of the tests.");
+        }
+        if (isBelowOneHop()) {
+            notes.add("Stable latency is a lower bound, and in places below one hop. To tighten it, raise rate"
+                    + (waitsInLine() ? " and turn on overtaking." : "."));
+        }
+        if (!metric.caveat().isEmpty()) {
+            notes.add(metric.caveat());
+        }
+        if (ChangeRule.isLatency(metric) && hasMeanBelow(test -> 1)) {
+            notes.add("Latencies that differ by less than 1 ms count as level.");
+        }
+        finding.summary()
+                .designs()
+                .map(this::untouched)
+                .filter(names -> !names.isEmpty())
+                .ifPresent(names -> notes.add("No fault met a message of " + Enumeration.and(names) + "."));
+        if (waitsInLine() && metric.isResponseTime() && hasMeanBelow(test -> HELD_LATENCIES * longestHoldMs(test))) {
+            notes.add("Operation latency includes waits behind other messages, unless overtaking is on.");
+        }
+        return notes;
+    }
+
+    /** The designs that had faults, all of which met nothing. */
+    private List<String> untouched(Dimension designs) {
+        Map<String, Boolean> isUntouched = new LinkedHashMap<>();
+        for (CellRecord cell : finding.summary().cells()) {
+            cell.faultEffects()
+                    .forEach(it -> isUntouched.merge(designs.label(cell), it.metNothing(), Boolean::logicalAnd));
+        }
+        isUntouched.values().removeIf(it -> !it);
+        return List.copyOf(isUntouched.keySet());
+    }
+
+    private boolean waitsInLine() {
+        return Axes.value(finding.summary().cells().get(0), TestOption.OVERTAKING.label())
+                .equals("false");
+    }
+
+    /** Such a stable latency is possible only because reads wait behind the messages that they look for. */
+    private boolean isBelowOneHop() {
+        return List.of(Metric.STABLE_P50, Metric.STABLE_P95, Metric.STABLE_P99, Metric.STABLE_MAX)
+                        .contains(finding.metric())
+                && hasMeanBelow(Caveats::longestHoldMs);
+    }
+
+    private boolean hasMeanBelow(ToDoubleFunction<CellRecord> bound) {
+        return configurations()
+                .anyMatch(it -> it.mean(finding.scale())
+                        < bound.applyAsDouble(it.cells().get(0)));
+    }
+
+    private Stream<Alternative> configurations() {
+        return finding.contests().stream()
+                .flatMap(it -> it.alternatives().stream())
+                .filter(it -> it.has(finding.metric()));
+    }
+
+    private static double longestHoldMs(CellRecord cell) {
+        String latency = Axes.value(cell, TestOption.LATENCY.label());
+        // Requests over TCP never wait for other connections, and the workloads that send them are not built in.
+        boolean holdsRequests =
+                Workloads.names().contains(Parameter.valueOf(cell, "workload")) && Axes.isNumber(latency);
+        return holdsRequests && Double.parseDouble(latency) > HARNESS_DELAY_MS ? Double.parseDouble(latency) : 0;
+    }
+}
