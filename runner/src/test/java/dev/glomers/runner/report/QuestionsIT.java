@@ -119,7 +119,7 @@ final class QuestionsIT {
                 .toString();
         Path node = Files.copy(
                 QUESTIONS.resolve("gossip.py"), repository.resolve("gossip.py"), StandardCopyOption.COPY_ATTRIBUTES);
-        Git.ask(repository, "init").orElseThrow();
+        git(repository, "init");
         commit(repository, "Add a node");
         Files.writeString(node, Files.readString(node) + "# a comment\n");
         commit(repository, "Add a comment");
@@ -145,8 +145,11 @@ final class QuestionsIT {
     }
 
     private static void commit(Path repository, String subject) {
-        Git.ask(repository, "add", ".").orElseThrow();
-        Git.ask(repository, "-c", "user.name=test", "-c", "user.email=test@example.invalid", "commit", "-m", subject)
-                .orElseThrow();
+        git(repository, "add", ".");
+        git(repository, "-c", "user.name=test", "-c", "user.email=test@example.invalid", "commit", "-m", subject);
+    }
+
+    private static void git(Path repository, String... arguments) {
+        assertTrue(Git.ask(repository, arguments).isPresent(), () -> "git failed: " + String.join(" ", arguments));
     }
 }
