@@ -63,6 +63,11 @@ for message in map(json.loads, sys.stdin):
         response["msgs"] = {key: logs.get(key, [])[offset:] for key, offset in request["offsets"].items()}
     elif kind == "list_committed_offsets":
         response["offsets"] = {}
+    if mode == "many-reads" and kind == "echo" and count == 0:
+        for count in range(1, 14_000):
+            send("lin-kv", {"type": "read", "msg_id": count, "key": "x"})
+            while json.loads(next(sys.stdin))["src"] != "lin-kv":
+                pass
     if mode == "late" and time.time() - started > 3:
         threading.Timer(6, send, (src, response)).start()
     elif mode == "threads":

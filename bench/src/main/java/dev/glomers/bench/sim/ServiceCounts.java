@@ -32,4 +32,12 @@ public final class ServiceCounts {
     public Map<?, ?> toEdn() {
         return counts;
     }
+
+    /** The number of all requests in such an entry of the results, or in a part of it. */
+    public static long total(@Nullable Object entry) {
+        if (entry instanceof Map<?, ?> parts) {
+            return parts.values().stream().mapToLong(ServiceCounts::total).sum();
+        }
+        return entry instanceof Number count ? count.longValue() : 0;
+    }
 }

@@ -124,6 +124,15 @@ class DifferencesFromMaelstromIT {
     }
 
     @Test
+    void aResponseThatThousandsOfRequestsToAServiceMakeLateMayBeInTimeOnMaelstrom() throws IOException {
+        Printed printed = run("simulator", "many-reads", "workload: echo\noptions: {node-count: 1, time-limit: 8}\n");
+
+        assertEquals(ExitCode.MISSED.code(), printed.exitCode(), printed::toString);
+        assertSays(printed, STRICTER + " Each request to a service takes about 0.4 ms");
+        assertCommands(1, printed);
+    }
+
+    @Test
     void aTestThatMaelstromRejectsTooIsNotCalledStricter() throws IOException {
         Printed printed = run("simulator", "correct", "workload: g-counter\noptions: {node-count: 2, time-limit: 3}\n");
 

@@ -153,7 +153,7 @@ record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
         GradedTest test = searched.test();
         List<CellWarning> remarks = new ArrayList<>();
         searched.warning().ifPresent(remarks::add);
-        Strictness.of(tries.best().test().grading())
+        Strictness.of(tries.best().test().grading(), CellTask.isVirtual(test.cell(), context.engine()))
                 .flatMap(reason -> reason.warningFor(tries.best().test().task()))
                 .ifPresent(remarks::add);
         tries.remark().map(CellWarning::other).ifPresent(remarks::add);

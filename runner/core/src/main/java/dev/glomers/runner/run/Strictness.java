@@ -5,7 +5,12 @@ import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.result.EvidenceGap;
 import dev.glomers.bench.result.ObservedKinds;
 import dev.glomers.bench.result.TestResult;
+import dev.glomers.bench.sim.EngineRules;
+import dev.glomers.bench.sim.ServiceCounts;
+import dev.glomers.bench.workload.Timeouts;
 import dev.glomers.checkers.Anomaly;
+import dev.glomers.checkers.edn.Edn;
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.engine.MaelstromCommand;
@@ -14,7 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The reasons for which Glomers does not pass a test that Maelstrom accepts. */
+/** The reasons for which Glomers does not pass a test that can pass on Maelstrom. */
 public enum Strictness {
     IDLE_NODES("Maelstrom does not mind nodes that serve no request, but they have not done their task"),
     NO_FINAL_READ("Maelstrom accepts a test without a successful final read, which leaves it nothing to check"),
@@ -23,6 +28,9 @@ public enum Strictness {
     UNTESTED_FAULT("Maelstrom accepts a test whose fault never took effect, which says nothing about that fault"),
     NODE_REPORT("Maelstrom ignores the failed assertions and data races that a node reports"),
     LIMIT("Maelstrom only prints messages and latencies, and leaves it to you to compare them with the limits"),
+    MANY_HOPS(
+            "Each request to a service takes about 0.4 ms in virtual time, and less on a fast machine. The nodes made so many that"
+                    + " this may be why they answered late"),
     RACE("Maelstrom does not search for races between threads, and meets one only by chance");
 
     private final String why;
@@ -32,7 +40,7 @@ public enum Strictness {
     }
 
     /** Empty if the test has passed, or if Maelstrom would not accept it either. */
-    public static Optional<Strictness> of(Grading grading) {
+    public static Optional<Strictness> of(Grading grading, boolean isVirtual) {
         TestResult test = grading.result().test();
         boolean shouldBeValid = grading.results().stream()
                 .flatMap(each -> Expectation.of(each).stream())
@@ -40,9 +48,11 @@ public enum Strictness {
                         each -> each instanceof Expectation.Verdict verdict && verdict.expected() != CellStatus.VALID);
         if (grading.hasPassed()
                 || !shouldBeValid
-                || grading.result().harnessFailure().isPresent()
-                || !test.isAcceptedByMaelstrom()) {
+                || grading.result().harnessFailure().isPresent()) {
             return Optional.empty();
+        }
+        if (!test.isAcceptedByMaelstrom()) {
+            return Optional.of(MANY_HOPS).filter(any -> isVirtual && mayBeLateByHops(test));
         }
         return switch (test.status()) {
             case VALID -> Optional.of(LIMIT);
@@ -56,6 +66,21 @@ public enum Strictness {
                         .or(() -> test.first(Explanation.Kind.MISSED_FAULT).map(any -> UNTESTED_FAULT));
             case CRASHED -> Optional.empty();
         };
+    }
+
+    /** Whether responses came too late, and the requests to services took as long as the first timeouts together. */
+    private static boolean mayBeLateByHops(TestResult test) {
+        boolean isLate = test.warnings().stream()
+                .anyMatch(warning ->
+                        warning.kind() == Warning.Kind.MUTED || warning.kind() == Warning.Kind.LATE_RESPONSES);
+        long waitedNanos = test.scene()
+                .map(scene -> Timeouts.firstWaitsNanos(scene.history()))
+                .orElse(0L);
+        long requests = test.verdict()
+                .map(verdict -> ServiceCounts.total(Edn.at(verdict.results(), "net", "services")))
+                .orElse(0L);
+        long roundTripNanos = 2 * (EngineRules.MIN_HOP_NANOS + EngineRules.MEAN_EXTRA_HOP_NANOS);
+        return isLate && waitedNanos > 0 && requests * roundTripNanos >= waitedNanos;
     }
 
     private static boolean hasReportOfNode(TestResult test) {

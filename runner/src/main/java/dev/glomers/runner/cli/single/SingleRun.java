@@ -170,9 +170,11 @@ record SingleRun(
 
     /** Prints nothing for a node with variables of its own, because the command would show their values. */
     private void printPlainMaelstrom(FirstRun run) {
-        boolean mayDiffer = Strictness.of(run.grading()).isPresent()
-                || run.grading().result().warnings().stream()
-                        .anyMatch(warning -> warning.kind().mayDifferOnMaelstrom());
+        boolean mayDiffer =
+                Strictness.of(run.grading(), run.grading().result().test().isReplayable())
+                                .isPresent()
+                        || run.grading().result().warnings().stream()
+                                .anyMatch(warning -> warning.kind().mayDifferOnMaelstrom());
         boolean hasVariables = run.test().plan().nodeRoles().stream()
                 .anyMatch(role -> role.launch() instanceof Launch.AsProcess process
                         && !process.environment().isEmpty());

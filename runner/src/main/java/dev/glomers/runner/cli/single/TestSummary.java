@@ -104,7 +104,7 @@ final class TestSummary implements TestProgress {
             printVerdict(grading, store, shown);
             printRemarks(warnings, result, shown);
         }
-        Strictness.of(grading)
+        Strictness.of(grading, grading.result().test().isReplayable())
                 .flatMap(reason -> reason.warningFor(test.request()))
                 .ifPresent(warning -> screen.paragraph(warning.text()));
         terminal.println();
