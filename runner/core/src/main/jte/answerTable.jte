@@ -1,7 +1,9 @@
 @import dev.glomers.runner.archive.Metric
 @import dev.glomers.runner.report.answer.AnswerTable
+@import dev.glomers.runner.report.CellAddresses
 @param AnswerTable table
 @param Metric metric
+@param CellAddresses addresses
 !{double largest = table.largest();}
 @for(var part : table.parts())
 <table class="shaded">
@@ -12,7 +14,7 @@
 <tbody>
 @for(AnswerTable.Row row : table.rows())
 <tr><th scope="row" class="${row.mark().label()}">${row.text()}</th>
-@for(int column : part)!{AnswerTable.Entry entry = row.entries().get(column);}<td class="${entry.mark().label()}" style="--shade:${entry.shade(largest, metric)}%"><span>${entry.text()}</span>@if(!entry.remark().isEmpty()) <small>${entry.remark()}</small>@endif</td>@endfor
+@for(int column : part)!{AnswerTable.Entry entry = row.entries().get(column);}<td class="${entry.mark().label()}" style="--shade:${entry.shade(largest, metric)}%"><span>@if(entry.example().isPresent())<a href="${addresses.of(entry.example().get())}">${entry.text()}</a>@else${entry.text()}@endif</span>@if(!entry.remark().isEmpty()) <small>${entry.remark()}</small>@endif</td>@endfor
 </tr>
 @endfor
 </tbody>

@@ -1,10 +1,10 @@
 @import dev.glomers.runner.report.Page
-@import dev.glomers.runner.report.answer.CaseAnswer
+@import dev.glomers.runner.report.answer.Answer
 @import dev.glomers.runner.report.answer.Finding
 @param Page page
-!{CaseAnswer first = page.comparisonsOfCases().stream().findFirst().orElse(null);}
+!{Answer first = page.answers().stream().findFirst().orElse(null);}
 <section id="overview" data-metrics="${first == null ? null : String.join(" ", first.summary().choice().metrics())}">
-@for(CaseAnswer answer : page.comparisonsOfCases())
+@for(Answer answer : page.answers())
 @if(!answer.name().isEmpty())
 <h2>${answer.name()} <span class="quiet">${page.setupOf(answer)}</span></h2>
 @endif
@@ -12,7 +12,7 @@
 <p class="claim failure">${String.join(" ", answer.failures())}</p>
 @endif
 @for(Finding finding : answer.findings())
-@template.finding(finding = finding)
+@template.finding(finding = finding, addresses = page.addresses())
 @endfor
 @if(answer.isOpen() && page.run().manifest().canGrow() && page.addresses().hasPages())
 <p class="quiet">More repeats may settle what is open: <code>glomers run --resume ${page.run().manifest().experiment()}/${page.run().manifest().runId()} <span class="whole">--repeats ${answer.moreRepeats()}</span></code></p>

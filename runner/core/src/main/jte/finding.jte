@@ -1,7 +1,9 @@
 @import dev.glomers.runner.report.Page
 @import dev.glomers.runner.report.answer.AnswerTable
 @import dev.glomers.runner.report.answer.Finding
+@import dev.glomers.runner.report.CellAddresses
 @param Finding finding
+@param CellAddresses addresses
 !{AnswerTable table = finding.table();}
 !{var notes = finding.notes();}
 <article class="finding">
@@ -11,15 +13,15 @@
 <div class="chart">$unsafe{Page.chart(finding).html()}</div>
 <div class="numbers">
 @if(table.isLarge())
-@template.answerTable(table = finding.briefTable(), metric = finding.metric())
+@template.answerTable(table = finding.briefTable(), metric = finding.metric(), addresses = addresses)
 @else
-@template.answerTable(table = table, metric = finding.metric())
+@template.answerTable(table = table, metric = finding.metric(), addresses = addresses)
 @endif
 </div>
 </div>
 @if(table.isLarge())
 <details><summary>All ${finding.contests().size()} settings</summary>
-@template.answerTable(table = table, metric = finding.metric())
+@template.answerTable(table = table, metric = finding.metric(), addresses = addresses)
 </details>
 @endif
 <footer>

@@ -10,7 +10,7 @@
 @import dev.glomers.runner.report.RunConclusion.MissedExpectation
 @import dev.glomers.runner.report.Page
 @import dev.glomers.runner.report.RunWarnings
-@import dev.glomers.runner.report.analysis.TunedRun
+@import dev.glomers.runner.report.FaultTable
 @import dev.glomers.runner.archive.CellRecord
 @import dev.glomers.runner.archive.RunClock
 @import dev.glomers.runner.archive.RunManifest
@@ -26,15 +26,15 @@
 </header>
 <main>
 $unsafe{Chart.shapes()}
-<section class="answer${page.findings().isEmpty() ? "" : " before-findings"}">
+<section class="answer${page.findings().isEmpty() || page.isTuning() ? "" : " before-findings"}">
 <h1>${manifest.question()}</h1>
 <div class="verdict">
 <p class="headline"><b class="sign ${page.answer().mark().label()}">${page.answer().mark().sign()}</b> ${page.answer().headline()}</p>
-<nav aria-label="parts of the report">@if(page.grid() != null || !page.faults().rows().isEmpty())<a href="${page.grid() != null ? "#verdicts" : "#faults"}">Faults</a> @endif<a href="#cells">All tests</a> <a href="../../index.html#of-${manifest.experiment()}">History</a> <a href="cells.csv">cells.csv</a>@if(!page.effects().isEmpty()) <a href="effects.csv">effects.csv</a>@endif</nav>
+<nav aria-label="parts of the report"><a href="#cells">All tests</a> <a href="../../index.html#of-${manifest.experiment()}">History</a> <a href="cells.csv">cells.csv</a>@if(!page.effects().isEmpty()) <a href="effects.csv">effects.csv</a>@endif</nav>
 </div>
 <p class="setup quiet">${page.setup()}</p>
-@if(!page.faults().schedules().sentence().isEmpty())
-<p class="remark">${page.faults().schedules().sentence()}</p>
+@if(!page.faults().caveat().isEmpty())
+<p class="remark">${page.faults().caveat()}</p>
 @endif
 @for(String sentence : page.answer().sentences())
 <p class="remark">${sentence}</p>
@@ -85,55 +85,24 @@ $unsafe{Chart.shapes()}
 @endif
 </section>
 
-!{boolean beginsWithOverview = page.beginsWithOverview();}
-@if(beginsWithOverview)
-@template.overviews(page = page)
-@endif
-@if(!page.comparisonsOfCases().isEmpty())
+@if(!page.answers().isEmpty())
 @template.comparison(page = page)
 @endif
 
-@if(!beginsWithOverview)
-@template.overviews(page = page)
-@endif
-
-@if(!page.faults().schedules().all().isEmpty())
-<details class="part">
-<summary>Which faults did the tests get, and which stopped the service?</summary>
-@template.faultTable(table = page.faults(), addresses = page.addresses())
+!{var outages = page.faults().outages();}
+@if(!outages.rows().isEmpty())
+<details class="part" id="faults">
+<summary>${FaultTable.HEADING}</summary>
+@template.answerTable(table = outages, metric = Metric.DOWNTIME, addresses = page.addresses())
 </details>
 @endif
 
-@if(page.tuned() != null)
-!{TunedRun tuned = page.tuned();}
-<section id="settings">
-<h2>Candidates</h2>
-<table class="records">
-<thead><tr><th scope="col">candidate</th><th scope="col">met all expectations</th>
-@for(Metric metric : tuned.metrics())
-<th scope="col">${metric.label()}</th>
-@endfor
-</tr></thead>
-<tbody>
-@for(CellGroup setting : tuned.settings())
-<tr>
-<th scope="row">${tuned.name(setting)}</th>
-<td><b class="sign ${TunedRun.mark(setting).label()}">${TunedRun.mark(setting).sign()}</b> ${setting.passRate().ofTotal()}</td>
-@for(Metric metric : tuned.metrics())
-<td class="figure" data-name="${metric.label()}">${tuned.figure(setting, metric)}</td>
-@endfor
-</tr>
-@endfor
-</tbody>
-</table>
-<p class="quiet">Means of the tests with new seeds, the cheapest candidate first.</p>
-</section>
-@elseif(page.nodes() != null)
+@if(page.nodes() != null)
 @template.nodeTable(nodes = page.nodes(), addresses = page.addresses(), legend = page.answer().marks().keySet())
 @else
 !{var cards = page.cards();}
 @if(!cards.isEmpty())
-<section id="${page.grid() == null ? "verdicts" : "other-cases"}">
+<section id="verdicts">
 <h2>${cards.size() < page.run().cells().size() ? "Other cases" : page.variation().named() ? "Cases" : "Verdicts"}</h2>
 <ol class="cases">
 @for(CellRecord cell : cards)
@@ -180,13 +149,6 @@ $unsafe{Chart.shapes()}
 
 @if(page.hasOnlyExplorer())
 @template.comparison(page = page)
-@endif
-@if(!page.figures().isEmpty())
-<section id="charts" class="opens">
-@for(var figure : page.figures())
-@template.figure(figure = figure)
-@endfor
-</section>
 @endif
 
 <section id="tests">

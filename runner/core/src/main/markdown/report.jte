@@ -3,12 +3,11 @@
 @import dev.glomers.runner.archive.RunManifest
 @import dev.glomers.runner.archive.RunManifest.PublishedRecord
 @import dev.glomers.runner.report.format.CheckedExpectation
-@import dev.glomers.runner.report.answer.CaseAnswer
+@import dev.glomers.runner.report.answer.Answer
 @import dev.glomers.runner.report.answer.Finding
 @import dev.glomers.runner.report.FailedTests
 @import dev.glomers.runner.report.FaultTable
 @import dev.glomers.runner.report.RunConclusion
-@import dev.glomers.runner.report.chart.Figure
 @import dev.glomers.runner.report.format.Markdown
 @import dev.glomers.runner.report.RunWarnings
 @import dev.glomers.runner.report.format.Numbers
@@ -26,7 +25,7 @@
 
 **${page.answer().mark().sign()} ${page.answer().headline()}**@for(String sentence : page.answer().sentences()) ${sentence}@endfor
 
-${(page.setup() + ". " + page.faults().schedules().sentence()).strip()}
+${(page.setup() + ". " + page.faults().caveat()).strip()}
 
 @for(FailedTests failed : page.answer().firstFailures())
 ${failed.mark().sign()} **${failed.label()}**: ${failed.words()}
@@ -58,11 +57,7 @@ Warnings about the experiment:
 
 
 @endif
-!{boolean beginsWithOverview = page.beginsWithOverview();}
-@if(beginsWithOverview)
-@template.overviews(page = page)
-@endif
-@for(CaseAnswer answer : page.comparisonsOfCases())
+@for(Answer answer : page.answers())
 @if(!answer.name().isEmpty())
 ## ${answer.name()}
 
@@ -86,20 +81,11 @@ $unsafe{Markdown.prose(String.join(" ", finding.notes()))}
 @endif
 @endfor
 @endfor
-@if(!beginsWithOverview)
-@template.overviews(page = page)
-@endif
-@if(!page.faults().rows().isEmpty())
+!{var outages = page.faults().outages();}
+@if(!outages.rows().isEmpty())
 ## ${FaultTable.HEADING}
 
-| system | fault | connected majority |@for(String column : page.faults().columns()) ${column} |@endfor
-| --- | --- | --- |@for(String column : page.faults().columns()) --- |@endfor
-@for(FaultTable.Row row : page.faults().rows())
-| ${row.system()} | ${row.kind()} | ${row.majority()} |@for(FaultTable.Count count : row.counts()) $unsafe{count.link(page.addresses()).isEmpty() ? count.words() : "**" + count.words() + "**"} |@endfor
-@endfor
-
-
-${FaultTable.NOTE}
+@template.table(table = outages)
 
 @endif
 @if(page.nodes() != null)
@@ -135,14 +121,6 @@ $unsafe{page.legend()}
 
 
 @endif
-@for(Figure picture : page.figures())
-## ${picture.heading()}
-
-![${picture.chart().title()}]($unsafe{picture.file()})
-
-${picture.caption()}
-
-@endfor
 @if(!warnings.all().isEmpty())
 ## ${warnings.heading()}
 

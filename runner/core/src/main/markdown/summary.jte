@@ -5,7 +5,6 @@
 @import dev.glomers.runner.report.RunWarnings
 @import dev.glomers.runner.report.answer.Answer
 @import dev.glomers.runner.report.answer.Finding
-@import dev.glomers.runner.report.answer.Overview
 @import dev.glomers.runner.report.format.Markdown
 @import java.util.List
 @param Page page
@@ -24,10 +23,6 @@ ${manifest.question()}
 @endif
 @if(!answer.failures().isEmpty())
 **$unsafe{Markdown.prose(String.join(" ", answer.failures()))}**
-
-@endif
-@if(answer instanceof Overview overview)
-@template.table(table = overview.table())
 
 @endif
 @for(Finding finding : answer.findings())

@@ -24,13 +24,6 @@ final class LabelPlacement {
                 .toList();
     }
 
-    /** Creates a new placement, whose texts don't cover anything that was placed in the other one. */
-    LabelPlacement(LabelPlacement other) {
-        this.plots = other.plots.stream()
-                .map(plot -> new Plot(plot.width, plot.top, plot.bottom, new ArrayList<>(plot.taken)))
-                .toList();
-    }
-
     /**
      * A position for a text: a share of the width from 0 to 1, pixels to the right of it, the baseline, and SVG's
      * {@code text-anchor}.

@@ -14,17 +14,13 @@ import java.util.TreeSet;
  *
  * @param plotHeight the height of the plot without the texts around it, in pixels
  * @param layers the layers, with the topmost one at the end
- * @param names texts beside points, which are drawn only if there is room for all of them
  */
-public record PointPanel(
-        String title, int plotHeight, Axis across, Axis upwards, List<Layer> layers, List<Line> lines, List<Name> names)
+public record PointPanel(String title, int plotHeight, Axis across, Axis upwards, List<Layer> layers, List<Line> lines)
         implements Panel {
     private static final int TOP = 24;
     private static final int NARROWEST_LEFT = 30;
     private static final int TEXT_ROWS = 8;
     private static final int TEXT_ROW = 16;
-
-    public record Name(String text, Point point) {}
 
     /** A line across the whole plot, upright or not, at a value of its axis, for a limit. */
     public record Line(boolean upright, double at, String text) {}
@@ -152,7 +148,7 @@ public record PointPanel(
         return Markup.of("<path class=\"dots\" d=\"$\"/>$", joined, single);
     }
 
-    /** Arranges the texts of lines first, and then the names. */
+    /** Arranges the texts of lines where they hide no mark. */
     private void write(PanelDrawing drawing) {
         LabelPlacement ofLines = new LabelPlacement(narrowest(), TOP, TOP + plotHeight);
         layers.stream()
@@ -167,27 +163,6 @@ public record PointPanel(
             }
         }
         ofLines.drawTo(drawing, "name");
-        // Draw all names or none, since it would mislead if only some of the marks had a name.
-        if (!write(drawing, new LabelPlacement(ofLines), true)) {
-            write(drawing, new LabelPlacement(ofLines), false);
-        }
-    }
-
-    private boolean write(PanelDrawing drawing, LabelPlacement placement, boolean onPhones) {
-        boolean haveRoom = names.stream().allMatch(it -> placement.put(it.text(), around(it.point()), onPhones));
-        if (haveRoom) {
-            placement.drawTo(drawing, "name call");
-        }
-        return haveRoom;
-    }
-
-    private List<Spot> around(Point point) {
-        List<Spot> spots = new ArrayList<>();
-        for (double[] offset : new double[][] {{11, 4}, {-11, 4}, {8, -10}, {8, 19}, {-8, -10}, {-8, 19}, {11, -26}}) {
-            String anchor = offset[0] > 0 ? "start" : "end";
-            spots.add(new Spot(x(point.x()), offset[0], y(point.y()) + offset[1], anchor));
-        }
-        return spots;
     }
 
     private List<Spot> beside(Line line) {

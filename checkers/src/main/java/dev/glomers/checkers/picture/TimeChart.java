@@ -101,8 +101,7 @@ public final class TimeChart {
         all.addAll(layers);
         Axis time = new Axis("seconds since the test began", Scale.until(seconds));
         Axis upwards = new Axis(unit, Scale.over(values, isTime));
-        return Chart.of(
-                title, entries, List.of(new PointPanel(heading, HEIGHT, time, upwards, all, List.of(), List.of())));
+        return Chart.of(title, entries, List.of(new PointPanel(heading, HEIGHT, time, upwards, all, List.of())));
     }
 
     String file(Scene scene, String subject, String unit, boolean isTime) {

@@ -116,11 +116,9 @@ final class ChartsTest {
     private static Chart scatter(List<String> series, List<Point> points, List<Line> lines) {
         List<Layer> layers = new ArrayList<>();
         List<Chart.Entry> legend = new ArrayList<>();
-        List<PointPanel.Name> names = new ArrayList<>();
         for (int index = 0; index < series.size(); index++) {
             layers.add(Layer.marks(index, "", List.of(points.get(index))));
             legend.add(new Chart.Entry(MarkStyle.ofSeries(index, true), series.get(index)));
-            names.add(new PointPanel.Name(series.get(index), points.get(index)));
         }
         PointPanel panel = new PointPanel(
                 "",
@@ -130,8 +128,7 @@ final class ChartsTest {
                         Scale.over(points.stream().map(Point::x).toList(), true)),
                 new Axis("msgs-per-op", Scale.over(points.stream().map(Point::y).toList(), false)),
                 layers,
-                lines,
-                names);
+                lines);
         return Chart.of("msgs-per-op against latency", legend, List.of(panel));
     }
 
@@ -143,21 +140,6 @@ final class ChartsTest {
 
     private static List<String> names(int count) {
         return IntStream.range(0, count).mapToObj(i -> "strategy-" + i).toList();
-    }
-
-    @Test
-    void fewPointsHaveTheirNamesBesideThem() throws Exception {
-        Chart chart = scatter(names(3), points(3, 80), List.of());
-        assertReadable(chart);
-        assertTrue(chart.file().contains("name call"), chart.file());
-    }
-
-    @Test
-    void pointsTooCloseForNamesOnlyHaveALegend() throws Exception {
-        Chart chart = scatter(names(9), points(9, 0.01), List.of());
-        assertReadable(chart);
-        assertFalse(chart.file().contains("name call"), chart.file());
-        assertTrue(chart.file().contains(">strategy-8<") && chart.html().contains(">strategy-8<"), "a key for each");
     }
 
     @Test
@@ -218,8 +200,7 @@ final class ChartsTest {
                     new Axis("node-count", Scale.over(List.of(5.0, 25.0), false)),
                     new Axis("msgs-per-op", Scale.over(List.of(most / 3000, most), true)),
                     List.of(Layer.curve(0, points), Layer.marks(0, "", points)),
-                    List.of(new Line(false, most, "< " + most), new Line(false, most * 0.99, "another limit")),
-                    List.of()));
+                    List.of(new Line(false, most, "< " + most), new Line(false, most * 0.99, "another limit"))));
         }
         assertReadable(Chart.of("growth", List.of(new Chart.Entry(MarkStyle.ofSeries(0, true), "star")), panels));
     }

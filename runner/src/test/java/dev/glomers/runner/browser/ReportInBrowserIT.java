@@ -209,8 +209,8 @@ final class ReportInBrowserIT {
         // Four failures and a warning come before this chart.
         assertTrue(report(broadcast, 1280).the(".finding .plot").getRect().getY() < 750);
         assertEquals(
-                List.of("overview", "faults", "schedules", "tests"),
-                browser.script("return [...document.querySelectorAll('section[id]')].slice(0, 4).map(it => it.id)"));
+                List.of("overview", "faults", "tests"),
+                browser.script("return [...document.querySelectorAll('main > [id]')].slice(0, 3).map(it => it.id)"));
     }
 
     @Test

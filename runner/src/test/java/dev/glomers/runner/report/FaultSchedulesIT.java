@@ -45,25 +45,18 @@ final class FaultSchedulesIT {
     }
 
     @Test
-    void aReportNamesThePartitionThatAllItsTestsShare() throws IOException {
+    void aReportSaysThatAllItsTestsShareOnePartition() throws IOException {
         Run run = run(EXPERIMENT);
 
         for (String report : List.of(read(run, "report.md"), read(run, "report.html"))) {
             assertTrue(report.contains("had only one fault schedule"), report);
         }
-        assertTrue(read(run, "report.html").contains("ring, 0.0–18.2 s"));
     }
 
     @Test
     void eachRepeatAddsASchedule() throws IOException {
         String report = read(run(EXPERIMENT.replace("none, ", "") + "repeats: 2"), "report.html");
 
-        assertEquals(
-                2,
-                report.lines()
-                        .filter(line -> line.contains(">6 tests</a></dt>"))
-                        .count(),
-                report);
         assertFalse(report.contains("only one fault schedule"), report);
     }
 

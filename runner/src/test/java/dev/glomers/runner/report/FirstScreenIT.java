@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the reports of real runs show before their grid. */
+/** What the reports of real runs show first. */
 final class FirstScreenIT {
     @TempDir
     private Path results = Path.of("");
@@ -77,9 +77,9 @@ final class FirstScreenIT {
         String markdown = read("report.md");
 
         assertFinds("raft.*25 requests.*15 s.*every 3 s.*3 or 5 nodes.*same 6 seeds.*simulator", markdown);
-        assertFinds("ring \\| no \\| \\*\\*[1-9]\\d* of \\d+, for \\S+ s\\*\\* \\| – \\|", markdown);
-        assertFinds("ring \\| yes \\| – \\|", markdown);
-        Matcher worst = Pattern.compile("href=\"(cells/[^\"]+)#faults").matcher(read("report.html"));
+        assertFinds("ring, no majority \\| [1-9]\\d* of \\d+ \\(for \\S+ s\\) \\| – \\|", markdown);
+        Matcher worst =
+                Pattern.compile("(?s)id=\"faults\".*?href=\"(cells/[^\"]+)\"").matcher(read("report.html"));
         assertTrue(worst.find(), "the table links to the longest outage");
         assertFinds("partition: ring</th>.*<td>no</td><td>[\\d.]+ s", read(worst.group(1)));
 

@@ -36,7 +36,6 @@ final class MatrixReportIT {
             assertTrue(effects.matcher(text).find(), text);
             assertFalse(text.contains("has the fewest") || text.contains("has the lowest"), text);
         }
-        assertFalse(Files.exists(run.resolve("report-tradeoff.svg")));
         assertTrue(
                 Files.readString(run.resolve("effects.csv")).contains(",msgs-per-op,node-count,3,5,nemesis=none,2,"));
     }

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 /** The style sheets and scripts of a page, by name. The page contains them, so it needs no network. */
 public enum Assets {
     REPORT(
-            "report charts sidebyside explorer overview faults",
+            "report charts sidebyside explorer overview",
             "page run theme commands detail nodes table charts plot explorer marks start"),
-    CELL("report charts faults", "page theme charts commands cell"),
+    CELL("report charts", "page theme charts commands cell"),
     NODE("report node", ""),
     HUNT("report charts hunt", "page theme charts hunt"),
     COMPARISON("charts compare", "page charts comparison"),

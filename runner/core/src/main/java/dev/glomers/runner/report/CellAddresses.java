@@ -31,8 +31,4 @@ public record CellAddresses(Run run, boolean hasPages, boolean isServed) {
     public String of(CellRecord cell) {
         return hasPage(cell) ? CellPage.href(cell) : "#c" + run.cells().indexOf(cell);
     }
-
-    public String ofFaults(CellRecord cell) {
-        return of(cell) + (hasPage(cell) ? "#faults" : "");
-    }
 }

@@ -1,9 +1,7 @@
 package dev.glomers.runner.report;
 
 import static java.util.Comparator.comparingDouble;
-import static java.util.Comparator.comparingInt;
 import static java.util.stream.Collectors.joining;
-import static java.util.stream.Collectors.toSet;
 
 import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.Archive;
@@ -12,157 +10,134 @@ import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.FaultImpact;
 import dev.glomers.runner.archive.PartitionShape;
 import dev.glomers.runner.archive.Run;
+import dev.glomers.runner.report.answer.AnswerTable;
 import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.report.format.Numbers;
+import dev.glomers.runner.report.format.SafeText;
 import dev.glomers.runner.report.format.SettingWords;
+import dev.glomers.runner.report.format.StatusMark;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * Says which kinds of faults stopped the service, and for how long. It counts faults, and not tests. Only the programs
- * that some fault stopped have rows.
- *
- * @param columns the node counts, since they decide what a fault leaves of a cluster
- * @param schedules how many of the counted faults are copies of each other
- */
-public record FaultTable(List<String> columns, List<Row> rows, FaultSchedules schedules) {
+/** The faults that the tests of a run got, and which kinds of them stopped the service. */
+public record FaultTable(List<Injected> injections) {
     public static final String HEADING = "Which faults stopped the service?";
-
-    public static final String NOTE =
-            "The table counts faults, not tests. An outage is a second or more without a served request.";
-
-    static final FaultTable NONE = new FaultTable(List.of(), List.of(), new FaultSchedules(List.of()));
-
-    static final Comparator<String> NODE_COUNT_ORDER =
-            comparingInt(String::length).thenComparing(count -> count);
 
     private static final String NODE_COUNT = "node-count";
 
-    /** @param system the case and the program; empty if it is that of the row above */
-    public record Row(String system, String kind, String majority, List<Count> counts) {}
+    /** The ops of the nemesis wait for the nodes, as in a restart, so their times vary a little. */
+    private static final double TOLERANCE_SECONDS = 0.5;
 
-    /** One fault in one test. */
-    public record Injected(String system, CellRecord cell, FaultImpact impact) {
-        boolean hasStopped() {
-            return impact.downtime() > 0;
-        }
-    }
-
-    /** The faults of one row and one column. */
-    public record Count(List<Injected> injections) {
-        private List<Injected> stoppingShortestFirst() {
-            return injections.stream()
-                    .filter(Injected::hasStopped)
-                    .sorted(comparingDouble(injection -> injection.impact().downtime()))
-                    .toList();
+    /** @param system the case and the program */
+    record Injected(String system, CellRecord cell, FaultImpact impact) {
+        private String label() {
+            return SafeText.visible(system) + ", " + impact.kind()
+                    + (Boolean.FALSE.equals(impact.hasMajority()) ? ", no majority" : "");
         }
 
-        /** The address of the test with the longest outage; empty if there was none. */
-        public String link(CellAddresses addresses) {
-            List<Injected> stopping = stoppingShortestFirst();
-            return stopping.isEmpty()
-                    ? ""
-                    : addresses.ofFaults(stopping.get(stopping.size() - 1).cell());
+        /** A fault that outlasts the time limit ends with the last request, whose time the nemesis does not choose. */
+        private double end() {
+            String limit = Axes.value(cell, "time-limit");
+            return Axes.isNumber(limit) ? Math.min(impact.to(), Double.parseDouble(limit)) : impact.to();
         }
 
-        /** The share of these faults that stopped the service. */
-        public int percent() {
-            return 100 * stoppingShortestFirst().size() / Math.max(1, injections.size());
-        }
-
-        /** {@code 4 of 5, for 1.2–5.6 s}. */
-        public String words() {
-            List<Injected> stopping = stoppingShortestFirst();
-            String count = UnitFormat.count(stopping.size()) + " of " + UnitFormat.count(injections.size());
-            if (stopping.isEmpty()) {
-                return injections.isEmpty() ? Numbers.NOTHING : count;
-            }
-            String range = Stream.of(stopping.get(0), stopping.get(stopping.size() - 1))
-                    .map(injection -> String.format(
-                            Locale.ROOT, "%.1f", injection.impact().downtime()))
-                    .distinct()
-                    .collect(joining("–"));
-            long shared = stopping.stream()
-                    .filter(injection -> injection.impact().isShared())
-                    .count();
-            return count + ", for " + range + " s" + (shared == 0 ? "" : " (" + shared + " with other faults)");
+        private boolean coincides(Injected other) {
+            return impact.kind().equals(other.impact.kind())
+                    && impact.nodes().equals(other.impact.nodes())
+                    && Math.abs(impact.from() - other.impact.from()) <= TOLERANCE_SECONDS
+                    && Math.abs(end() - other.end()) <= TOLERANCE_SECONDS;
         }
     }
 
     static FaultTable of(Run run) {
-        List<FaultSchedule.Member> tests = new ArrayList<>();
         List<Injected> injections = new ArrayList<>();
         for (List<CellRecord> ofCase :
                 CellGroup.by(run.cells(), CellRecord::name).values()) {
             List<String> programs = Axes.ofPrograms(ofCase);
-            for (FaultSchedule.Member test : withFaults(run, ofCase)) {
-                String system = Axes.labelWithCase(test.cell(), programs);
-                tests.add(test);
-                test.faults().stream()
-                        .filter(impact -> impact.shape() != PartitionShape.NO_CUT)
-                        .forEach(impact -> injections.add(new Injected(system, test.cell(), impact)));
-            }
+            injections.addAll(ofCase.parallelStream()
+                    .flatMap(cell -> Archive.detail(run.directory(), cell.id()).stream()
+                            .flatMap(detail -> detail.impacts().stream())
+                            .map(impact -> new Injected(Axes.labelWithCase(cell, programs), cell, impact)))
+                    .toList());
         }
-        Set<String> stopped = injections.stream()
-                .filter(Injected::hasStopped)
-                .map(Injected::system)
-                .collect(toSet());
-        List<Injected> listed = injections.stream()
-                .filter(injection -> stopped.contains(injection.system()))
+        return new FaultTable(injections);
+    }
+
+    /**
+     * A warning if there are several tests with faults, but no configuration has had two schedules; otherwise empty. The
+     * recorded faults decide, and not the seeds, since a scenario gives every seed the same faults.
+     */
+    public String caveat() {
+        List<List<Injected>> tests =
+                List.copyOf(CellGroup.by(injections, it -> it.cell().id()).values());
+        boolean areAlike = CellGroup.by(
+                        tests,
+                        faults -> CellGroup.idWithoutRepetition(
+                                faults.get(0).cell().id(), faults.get(0).cell().parameters()))
+                .values()
+                .stream()
+                .allMatch(repeats -> repeats.stream().allMatch(faults -> coincide(faults, repeats.get(0))));
+        return tests.size() > 1 && areAlike
+                ? "Each configuration with faults had only one fault schedule, and another one may give other results."
+                : "";
+    }
+
+    private static boolean coincide(List<Injected> one, List<Injected> other) {
+        return one.size() == other.size()
+                && IntStream.range(0, one.size()).allMatch(i -> one.get(i).coincides(other.get(i)));
+    }
+
+    /** A row for each kind of fault that stopped a program. The node counts are the columns, since they decide what a fault leaves of a cluster. */
+    public AnswerTable outages() {
+        List<List<Injected>> kinds = CellGroup.by(injections, Injected::label).values().stream()
+                .filter(alike -> alike.stream()
+                        .anyMatch(
+                                it -> it.impact().downtime() > 0 && it.impact().shape() != PartitionShape.NO_CUT))
                 .toList();
-        List<String> nodeCounts = listed.stream()
-                .map(FaultTable::nodeCount)
-                .distinct()
-                .sorted(NODE_COUNT_ORDER)
-                .toList();
-        List<Row> rows = CellGroup.by(listed, Injected::system).values().stream()
-                .flatMap(ofSystem -> rows(ofSystem, nodeCounts).stream())
-                .toList();
-        return new FaultTable(
-                nodeCounts.stream()
-                        .map(count -> count.isEmpty() ? "stopped it" : SettingWords.label(NODE_COUNT, count))
+        List<String> counts = Axes.values(
+                kinds.stream().flatMap(List::stream).map(Injected::cell).toList(), NODE_COUNT);
+        List<AnswerTable.Row> rows = new ArrayList<>();
+        for (List<Injected> alike : kinds) {
+            Stream<AnswerTable.Entry> entries = counts.stream()
+                    .map(count -> entry(alike.stream()
+                            .filter(it -> Axes.value(it.cell(), NODE_COUNT).equals(count))
+                            .toList()));
+            rows.add(new AnswerTable.Row(alike.get(0).label(), StatusMark.GOOD, entries.toList()));
+        }
+        return new AnswerTable(
+                List.of("faults with an outage"),
+                counts.stream()
+                        .map(count -> counts.size() == 1 ? "" : SettingWords.label(NODE_COUNT, count))
                         .toList(),
                 rows,
-                FaultSchedules.of(tests));
+                "The table counts faults, not tests. An outage is a second or more without a served request. Other kinds of faults caused none.");
     }
 
-    private static List<FaultSchedule.Member> withFaults(Run run, List<CellRecord> cells) {
-        return cells.parallelStream()
-                .flatMap(cell -> Archive.detail(run.directory(), cell.id()).stream()
-                        .map(detail -> new FaultSchedule.Member(cell, detail.impacts())))
-                .filter(test -> !test.faults().isEmpty())
+    /** {@code 4 of 5}, {@code for 1.2–5.6 s}, with the test that had the longest outage. */
+    private static AnswerTable.Entry entry(List<Injected> faults) {
+        List<Injected> stopping = faults.stream()
+                .filter(it -> it.impact().downtime() > 0)
+                .sorted(comparingDouble(it -> it.impact().downtime()))
                 .toList();
-    }
-
-    /** Empty if the experiment does not set it, as in a system of services. */
-    private static String nodeCount(Injected injection) {
-        return injection.cell().parameters().getOrDefault(NODE_COUNT, "");
-    }
-
-    /** The kinds that stopped the service most often come first. */
-    private static List<Row> rows(List<Injected> ofSystem, List<String> nodeCounts) {
-        List<List<Injected>> kinds = new ArrayList<>(CellGroup.by(
-                        ofSystem, it -> List.of(it.impact().kind(), it.impact().majorityInWords()))
-                .values());
-        kinds.sort(comparingInt(alike -> -new Count(alike).percent()));
-        List<Row> rows = new ArrayList<>();
-        for (List<Injected> alike : kinds) {
-            Injected first = alike.get(0);
-            Map<String, List<Injected>> byCount = CellGroup.by(alike, FaultTable::nodeCount);
-            List<Count> counts = nodeCounts.stream()
-                    .map(count -> new Count(byCount.getOrDefault(count, List.of())))
-                    .toList();
-            rows.add(new Row(
-                    rows.isEmpty() ? first.system() : "",
-                    first.impact().kind(),
-                    first.impact().majorityInWords(),
-                    counts));
+        String count = UnitFormat.count(stopping.size()) + " of " + UnitFormat.count(faults.size());
+        if (stopping.isEmpty()) {
+            return new AnswerTable.Entry(faults.isEmpty() ? Numbers.NOTHING : count, StatusMark.GOOD, "", 0);
         }
-        return rows;
+        Injected longest = stopping.get(stopping.size() - 1);
+        String range = Stream.of(stopping.get(0), longest)
+                .map(it -> String.format(Locale.ROOT, "%.1f", it.impact().downtime()))
+                .distinct()
+                .collect(joining("–", "for ", " s"));
+        long shared = stopping.stream().filter(it -> it.impact().isShared()).count();
+        return new AnswerTable.Entry(
+                count,
+                StatusMark.GOOD,
+                range + (shared == 0 ? "" : ", " + shared + " with other faults"),
+                (double) stopping.size() / faults.size(),
+                Optional.of(longest.cell()));
     }
 }

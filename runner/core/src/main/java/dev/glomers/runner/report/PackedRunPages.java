@@ -53,7 +53,7 @@ public final class PackedRunPages {
     }
 
     private static String report(Variation variation) {
-        return Assets.render("report.jte", Page.of(variation, addresses(variation.run()), !variation.isClass()));
+        return Assets.render("report.jte", Page.of(variation, addresses(variation.run())));
     }
 
     private static Optional<String> cellPage(Run run, Path directory) {

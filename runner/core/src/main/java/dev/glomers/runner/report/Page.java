@@ -9,19 +9,13 @@ import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.report.analysis.CaseSummary;
 import dev.glomers.runner.report.analysis.TunedRun;
 import dev.glomers.runner.report.analysis.Variation;
-import dev.glomers.runner.report.analysis.VerdictGrid;
 import dev.glomers.runner.report.answer.Answer;
-import dev.glomers.runner.report.answer.CaseAnswer;
+import dev.glomers.runner.report.answer.EffectTable;
 import dev.glomers.runner.report.answer.Finding;
-import dev.glomers.runner.report.answer.Overview;
 import dev.glomers.runner.report.chart.ExplorerData;
-import dev.glomers.runner.report.chart.Figure;
 import dev.glomers.runner.report.chart.FindingChart;
-import dev.glomers.runner.report.chart.TradeoffPicture;
-import dev.glomers.runner.report.effects.EffectTable;
 import dev.glomers.runner.report.format.Markdown;
 import dev.glomers.runner.report.format.SafeText;
-import dev.glomers.runner.report.format.SettingWords;
 import dev.glomers.runner.report.format.StatusMark;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +31,6 @@ import org.jspecify.annotations.Nullable;
  * {@code report.html}, which needs neither a network nor the run's directory. Parts that a run does not have are null.
  *
  * @param answers the first one leads the page
- * @param figures pictures of the whole run, such as that of the candidates of a tuning
  * @param effects the text of {@code effects.csv}; empty if the run has none
  */
 public record Page(
@@ -47,44 +40,24 @@ public record Page(
         String setup,
         List<Answer> answers,
         FaultTable faults,
-        List<Figure> figures,
         String effects,
-        @Nullable TunedRun tuned,
-        @Nullable NodeTable nodes,
-        @Nullable VerdictGrid grid) {
+        boolean isTuning,
+        @Nullable NodeTable nodes) {
     private static final int MAX_CARDS = 60;
 
-    static Page of(Variation variation) {
-        return of(variation, new CellAddresses(variation.run(), true), !variation.isClass());
-    }
-
-    /** A page that links to no file of a cell, for a published run. */
-    static Page withoutCellPages(Variation variation) {
-        return of(variation, new CellAddresses(variation.run(), false), !variation.isClass());
-    }
-
-    /** A page without measurements, for a summary. */
-    static Page ofVerdicts(Variation variation) {
-        return of(variation, new CellAddresses(variation.run(), true), false);
-    }
-
-    static Page of(Variation variation, CellAddresses addresses, boolean hasCharts) {
+    static Page of(Variation variation, CellAddresses addresses) {
         Run run = variation.run();
-        NodeTable nodes = NodeTable.of(variation).orElse(null);
-        TunedRun tuned = TunedRun.of(run).orElse(null);
-        boolean isMatrix = hasCharts && tuned == null;
+        boolean isTuning = TunedRun.of(run).isPresent();
         return new Page(
                 variation,
                 addresses,
                 RunConclusion.of(variation),
                 new Setup(variation).ofRun(),
                 Answer.of(variation),
-                isMatrix ? FaultTable.of(variation.run()) : FaultTable.NONE,
-                hasCharts && tuned != null ? TradeoffPicture.of(tuned, addresses::of) : List.of(),
-                hasCharts && CaseSummary.isMatrix(variation) ? EffectTable.csv(run) : "",
-                tuned,
-                nodes,
-                nodes == null ? VerdictGrid.of(variation).orElse(null) : null);
+                variation.isClass() ? new FaultTable(List.of()) : FaultTable.of(run),
+                CaseSummary.isMatrix(variation) && !isTuning ? EffectTable.csv(run) : "",
+                isTuning,
+                NodeTable.of(variation).orElse(null));
     }
 
     /** The SVG files that {@code report.md} shows, by name. */
@@ -92,15 +65,7 @@ public record Page(
         Map<String, String> files = new TreeMap<>();
         findings()
                 .forEach(finding -> files.put(chartFile(finding), chart(finding).file()));
-        figures.forEach(it -> files.put(it.file(), it.chart().file()));
         return files;
-    }
-
-    public List<CaseAnswer> comparisonsOfCases() {
-        return answers.stream()
-                .filter(CaseAnswer.class::isInstance)
-                .map(CaseAnswer.class::cast)
-                .toList();
     }
 
     public List<Finding> findings() {
@@ -112,7 +77,7 @@ public record Page(
     }
 
     public String chartFile(Finding finding) {
-        List<String> cases = comparisonsOfCases().stream().map(CaseAnswer::name).toList();
+        List<String> cases = answers.stream().map(Answer::name).toList();
         return "report-%s-%s.svg"
                 .formatted(
                         cases.indexOf(finding.summary().name()) + 1,
@@ -121,8 +86,7 @@ public record Page(
 
     /** Whether the explorer comes after the verdicts, because the run has measurements but no comparison. */
     public boolean hasOnlyExplorer() {
-        return comparisonsOfCases().isEmpty()
-                && tuned == null
+        return answers.isEmpty()
                 && nodes == null
                 && run().cells().stream()
                                 .filter(cell -> !cell.metrics().isEmpty())
@@ -165,12 +129,12 @@ public record Page(
     }
 
     public List<PublishedComparison> comparisons() {
-        return !variation.isClass() && tuned == null ? PublishedComparison.of(run()) : List.of();
+        return !variation.isClass() && !isTuning ? PublishedComparison.of(run()) : List.of();
     }
 
-    /** The tests without repeats that neither a grid nor an answer covers. For many, their table is easier to read. */
+    /** The tests without repeats that no answer covers. For many, their table is easier to read. */
     public List<CellRecord> cards() {
-        Set<CellRecord> covered = new HashSet<>(grid == null ? List.of() : grid.cells());
+        Set<CellRecord> covered = new HashSet<>();
         answers.forEach(it -> covered.addAll(it.cells()));
         List<CellRecord> others = variation.groups().stream()
                 .filter(group -> !group.isRepeated())
@@ -180,28 +144,14 @@ public record Page(
         return others.size() <= MAX_CARDS ? others : List.of();
     }
 
-    /** Whether the grid of faults comes before the charts, since it answers for several cases. */
-    public boolean beginsWithOverview() {
-        return answers.stream().limit(1).anyMatch(Overview.class::isInstance);
-    }
-
     /** Whether one answer covers the run, and its sentences already say what was missed. They speak only of limits. */
     public boolean areMissesInAnswer() {
-        return comparisonsOfCases().stream().anyMatch(it -> it.name().isEmpty())
+        return answers.stream().anyMatch(it -> it.name().isEmpty())
                 && answer.misses().stream().allMatch(RunConclusion.MissedExpectation::isJudgedLimit);
     }
 
-    public String setupOf(CaseAnswer comparison) {
+    public String setupOf(Answer comparison) {
         return comparison.name().isEmpty() ? "" : new Setup(variation).ofCase(comparison.cells());
-    }
-
-    public String setupOf(VerdictGrid ofFaults) {
-        return Setup.ofOptions(ofFaults.cells());
-    }
-
-    public String programOf(VerdictGrid.Row row) {
-        String arguments = SettingWords.arguments(row.cells().get(0));
-        return SafeText.visible(Setup.program(row.cells())) + (arguments.isEmpty() ? "" : " with " + arguments);
     }
 
     /** JSON for the scripts, safe in a script element. */
@@ -222,11 +172,7 @@ public record Page(
     }
 
     public String linked(CellRecord cell) {
-        return linked(variation.label(cell), cell);
-    }
-
-    public String linked(String text, CellRecord cell) {
-        String label = Markdown.escape(text);
+        String label = Markdown.escape(variation.label(cell));
         return addresses.hasPage(cell) ? Markdown.linkToFile(label, CellPage.href(cell)) : label;
     }
 

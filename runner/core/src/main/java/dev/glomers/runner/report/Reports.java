@@ -11,7 +11,7 @@ import dev.glomers.runner.archive.PackedCells;
 import dev.glomers.runner.archive.Removal;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.report.analysis.Variation;
-import dev.glomers.runner.report.effects.EffectTable;
+import dev.glomers.runner.report.answer.EffectTable;
 import dev.glomers.runner.report.format.Markdown;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,10 +49,10 @@ public final class Reports {
         Run run = variation.run();
         if (!PackedCells.areIn(run.directory())) {
             CellPage.write(variation, new CellAddresses(run, true).cellsWithPages());
-            return writeReports(Page.of(variation));
+            return writeReports(Page.of(variation, new CellAddresses(run, true)));
         }
         if (Files.notExists(run.directory().resolve(HTML))) {
-            writeReports(Page.withoutCellPages(variation));
+            writeReports(Page.of(variation, new CellAddresses(run, false)));
         }
         return PackedRunPages.write(variation);
     }
@@ -103,7 +103,8 @@ public final class Reports {
 
     /** Writes Markdown for a comment on a pull request. */
     public static void writeSummary(Variation variation, Path file) {
-        OutputFile.write(file, Markdown.render("summary.jte", Page.ofVerdicts(variation)));
+        OutputFile.write(
+                file, Markdown.render("summary.jte", Page.of(variation, new CellAddresses(variation.run(), false))));
     }
 
     /** Writes the files of these pictures, and deletes those of an earlier report that are no longer needed. */

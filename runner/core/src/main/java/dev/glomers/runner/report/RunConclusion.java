@@ -10,9 +10,9 @@ import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.ProgramFates;
 import dev.glomers.runner.archive.RunSummary;
+import dev.glomers.runner.report.analysis.CaseSummary;
 import dev.glomers.runner.report.analysis.TunedRun;
 import dev.glomers.runner.report.analysis.Variation;
-import dev.glomers.runner.report.answer.Overview;
 import dev.glomers.runner.report.effects.Variant;
 import dev.glomers.runner.report.format.CheckedExpectation;
 import dev.glomers.runner.report.format.SafeText;
@@ -65,11 +65,11 @@ public record RunConclusion(
             sentences.add(verdict.words());
         }
         List<FailedTests> failures = new ArrayList<>(FailedTests.of(listed));
-        Overview.ofFaults(variation).ifPresent(faults -> {
-            // Which faults break a design says more than the details of a failure that was expected.
-            sentences.addAll(faults.failures());
-            failures.removeIf(failed -> failed.isExpected() && faults.cells().contains(failed.first()));
-        });
+        // Beside other cases, the answer of a case says enough about a failure that was expected.
+        List<CaseSummary> cases = CaseSummary.of(variation);
+        failures.removeIf(failed -> failed.isExpected()
+                && cases.size() > 1
+                && cases.stream().anyMatch(it -> it.isComparable() && it.cells().contains(failed.first())));
         StatusMark mark = tuned.flatMap(TunedRun::best).isPresent() ? StatusMark.GOOD : verdict.mark();
         Optional<String> broken = ProgramFates.of(variation.run()).failure();
         return new RunConclusion(

@@ -1,6 +1,5 @@
 package dev.glomers.runner.report;
 
-import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 
 import dev.glomers.bench.plan.TestOption;
@@ -89,13 +88,6 @@ final class Setup {
         return SafeText.visible(String.join(SEPARATOR, own));
     }
 
-    /** The main options in which these cells of several cases agree. */
-    static String ofOptions(List<CellRecord> cells) {
-        return SafeText.visible(FIRST_OPTIONS.stream()
-                .flatMap(name -> fixed(cells, name).map(value -> SettingWords.label(name, value)).stream())
-                .collect(joining(SEPARATOR)));
-    }
-
     private static List<String> facts(List<CellRecord> cells) {
         CellRecord first = cells.get(0);
         List<String> facts = new ArrayList<>(List.of(program(cells)));
@@ -114,7 +106,7 @@ final class Setup {
     }
 
     /** {@code lin-kv (raft)}; empty if the program is an axis. */
-    static String program(List<CellRecord> cells) {
+    private static String program(List<CellRecord> cells) {
         String program = Axes.PROGRAM.stream()
                 .flatMap(name -> fixed(cells, name).stream())
                 .findFirst()

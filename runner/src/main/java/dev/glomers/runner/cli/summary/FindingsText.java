@@ -10,7 +10,6 @@ import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;
 import dev.glomers.runner.report.answer.Answer;
 import dev.glomers.runner.report.answer.Finding;
-import dev.glomers.runner.report.answer.Overview;
 import dev.glomers.runner.report.format.StatusMark;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,7 +22,7 @@ import java.util.stream.Stream;
  *
  * @param others the tests that no answer covers
  */
-record FindingsText(Terminal terminal, List<? extends Answer> answers, List<CellRecord> others) {
+record FindingsText(Terminal terminal, List<Answer> answers, List<CellRecord> others) {
     private static final int MAX_NAMED = 4;
 
     /** What a finding shows. Each one includes those before it. */
@@ -77,11 +76,6 @@ record FindingsText(Terminal terminal, List<? extends Answer> answers, List<Cell
                 if (!answer.failures().isEmpty()) {
                     screen.text(name + String.join(" ", answer.failures()), Style.BOLD);
                 }
-                // Beside findings, the grid of faults would push them off the screen.
-                if (answer instanceof Overview overview
-                        && (details.contains(Detail.NOTES) || findings(shownAnswers) == 0)) {
-                    new TableText(screen, overview.table()).print();
-                }
                 for (Finding finding : answer.findings()) {
                     if (index > 0 && details.get(index - 1).compareTo(Detail.BRIEF_TABLE) >= 0) {
                         screen.println();
@@ -118,7 +112,7 @@ record FindingsText(Terminal terminal, List<? extends Answer> answers, List<Cell
     }
 
     /** Those that did not pass come first. */
-    private void printOthers(Terminal screen, List<? extends Answer> leftOut) {
+    private void printOthers(Terminal screen, List<Answer> leftOut) {
         Map<String, List<CellRecord>> parts = new LinkedHashMap<>();
         leftOut.forEach(answer -> parts.put(answer.name(), answer.cells()));
         parts.putAll(CellGroup.by(others, CellRecord::name));

@@ -31,7 +31,6 @@ import dev.glomers.runner.experiment.OwnNodes;
 import dev.glomers.runner.report.FailedTests;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.answer.Answer;
-import dev.glomers.runner.report.answer.CaseAnswer;
 import dev.glomers.runner.report.command.MoreRepeats;
 import dev.glomers.runner.report.command.NextStep;
 import dev.glomers.runner.report.command.RerunCommands;
@@ -119,14 +118,14 @@ public record RunScreen(Terminal terminal, Run run) {
     /** Prints only the comparison that the command line has asked for, and the verdict. */
     public void printComparison(Variation chosen) {
         terminal.title(run.manifest().question());
-        printAnswers(CaseAnswer.of(chosen).stream()
+        printAnswers(Answer.of(chosen).stream()
                 .filter(it -> chosen.requested().by().isEmpty()
                         || !it.summary().choice().by().isEmpty())
                 .toList());
         printVerdict();
     }
 
-    private void printAnswers(List<? extends Answer> answers) {
+    private void printAnswers(List<Answer> answers) {
         if (!answers.isEmpty()) {
             new FindingsText(terminal, answers, List.of()).printAll();
             advice(answers).forEach(terminal::println);
@@ -140,19 +139,18 @@ public record RunScreen(Terminal terminal, Run run) {
     }
 
     /** How to choose another comparison, and how to decide an open one. */
-    private List<String> advice(List<? extends Answer> answers) {
-        List<CaseAnswer> cases = answers.stream()
-                .filter(CaseAnswer.class::isInstance)
-                .map(CaseAnswer.class::cast)
-                .toList();
+    private List<String> advice(List<Answer> answers) {
         return terminal.linesOf(part -> {
-            cases.stream().limit(1).filter(first -> !first.summary().isChosen()).forEach(first -> {
-                part.text("To compare something else, add a line like this to the experiment:", Style.FAINT);
-                part.detail(first.key());
-            });
-            OptionalInt repeats = cases.stream()
-                    .filter(CaseAnswer::isOpen)
-                    .mapToInt(CaseAnswer::moreRepeats)
+            answers.stream()
+                    .limit(1)
+                    .filter(first -> !first.summary().isChosen())
+                    .forEach(first -> {
+                        part.text("To compare something else, add a line like this to the experiment:", Style.FAINT);
+                        part.detail(first.key());
+                    });
+            OptionalInt repeats = answers.stream()
+                    .filter(Answer::isOpen)
+                    .mapToInt(Answer::moreRepeats)
                     .max();
             repeats.ifPresent(count -> MoreRepeats.command(run, count)
                     .ifPresent(command ->

@@ -44,7 +44,7 @@ final class AnswersIT {
     @Test
     void thePageOfTheBroadcastNodeNamesTheFastestStrategy() throws IOException {
         Run run = run("star-is-not-fastest/speed.yaml", 1);
-        Finding finding = CaseAnswer.of(Variation.of(run, new ReportChoice(List.of("stable-latency.p50"), "")))
+        Finding finding = Answer.of(Variation.of(run, new ReportChoice(List.of("stable-latency.p50"), "")))
                 .get(0)
                 .findings()
                 .get(0);

@@ -8,7 +8,6 @@ import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.ReportChoice;
-import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.report.format.Bound;
@@ -29,23 +28,29 @@ import java.util.stream.Stream;
  */
 public record CaseSummary(
         String name, List<CellRecord> cells, List<Metric> metrics, List<Dimension> axes, ReportChoice choice) {
+    /** The axes of a case that asks what each fault does. */
+    private static final List<String> FAULTS = List.of(Axes.NEMESIS);
+
     /** Each test of the run is in one summary. Those that the user has asked for come first. */
     public static List<CaseSummary> of(Variation variation) {
         Collection<List<CellRecord>> cases =
                 CellGroup.by(variation.cells(), CellRecord::name).values();
         boolean areRivals = areRivals(variation.cells());
         List<CaseSummary> summaries = new ArrayList<>();
-        for (List<List<CellRecord>> alike : CellGroup.by(cases, ofCase -> question(variation, ofCase, areRivals))
-                .values()) {
+        CellGroup.by(cases, ofCase -> question(variation, ofCase, areRivals)).forEach((question, alike) -> {
+            List<CellRecord> cells = alike.stream().flatMap(List::stream).toList();
             List<String> names = alike.stream()
                     .map(ofCase -> SafeText.visible(ofCase.get(0).name()))
                     .toList();
-            List<CellRecord> cells = alike.stream().flatMap(List::stream).toList();
-            summaries.add(of(
-                    alike.size() == cases.size() ? "" : Enumeration.some(names, 3),
-                    cells,
-                    variation.choiceOf(cells.get(0))));
-        }
+            boolean isWholeRun = alike.size() == cases.size();
+            summaries.add(
+                    question.equals(FAULTS) && alike.size() > 1
+                            ? ofFaults(isWholeRun ? "" : "faults", cells)
+                            : of(
+                                    isWholeRun ? "" : Enumeration.some(names, 3),
+                                    cells,
+                                    variation.choiceOf(cells.get(0))));
+        });
         summaries.sort(comparing((CaseSummary it) -> it.choice().by().isEmpty()).thenComparing(it -> !it.isChosen()));
         return summaries;
     }
@@ -58,11 +63,22 @@ public record CaseSummary(
                 name, cells, metrics, axes, new ReportChoice(choice.metrics(), named.isEmpty() ? "" : choice.by()));
     }
 
+    /** The cases can have different workloads, so only the share of successes is comparable. Old runs do not know which were served. */
+    private static CaseSummary ofFaults(String name, List<CellRecord> cells) {
+        Metric share = new CellGroup(cells).figures(Metric.SERVED_FRACTION).isEmpty()
+                ? Metric.OK_FRACTION
+                : Metric.SERVED_FRACTION;
+        return new CaseSummary(name, cells, List.of(share), CaseAxes.of(cells, FAULTS), ReportChoice.NONE);
+    }
+
     /** Cases share a summary if this is equal for them. */
     private static List<?> question(Variation variation, List<CellRecord> ofCase, boolean areRivals) {
         ReportChoice choice = variation.choiceOf(ofCase.get(0));
         if (areRivals || Axes.of(ofCase).isEmpty() || choice.by().equals(ReportChoice.CASE)) {
             return List.of(choice);
+        }
+        if (choice.equals(ReportChoice.NONE) && Axes.of(ofCase).equals(FAULTS)) {
+            return FAULTS;
         }
         return List.of(choice, choice.by().isEmpty() ? ofCase.get(0).name() : Axes.of(ofCase));
     }
@@ -100,10 +116,7 @@ public record CaseSummary(
 
     /** Imported tests are no experiment: the program may have changed from each test to the next. */
     public static boolean isMatrix(Variation variation) {
-        Run run = variation.run();
-        return !variation.isClass()
-                && !run.manifest().engine().equals(RunManifest.IMPORTED)
-                && TunedRun.of(run).isEmpty();
+        return !variation.isClass() && !variation.run().manifest().engine().equals(RunManifest.IMPORTED);
     }
 
     /** Whether the user has named the metrics or the axis. */

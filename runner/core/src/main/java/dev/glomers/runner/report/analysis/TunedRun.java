@@ -12,7 +12,6 @@ import dev.glomers.runner.report.command.RerunCommands;
 import dev.glomers.runner.report.effects.Sample;
 import dev.glomers.runner.report.format.Bound;
 import dev.glomers.runner.report.format.Numbers;
-import dev.glomers.runner.report.format.StatusMark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +52,7 @@ public record TunedRun(Run run, Metric cost, List<CellGroup> settings) {
      * The metrics with a limit, without the minimized one; those first of which the best setting is closest to the
      * limit.
      */
-    public List<Metric> limited() {
+    private List<Metric> limited() {
         CellGroup best = best().or(() -> settings.stream().findFirst()).orElse(null);
         return best == null
                 ? List.of()
@@ -70,14 +69,6 @@ public record TunedRun(Run run, Metric cost, List<CellGroup> settings) {
     private static double distance(CellGroup setting, Bound limit) {
         double mean = Sample.meanOf(setting.cells(), limit.metric()).orElse(Double.POSITIVE_INFINITY);
         return Math.abs(limit.value() - mean) / limit.value();
-    }
-
-    public static StatusMark mark(CellGroup setting) {
-        return switch (setting.outcome()) {
-            case PASSED -> StatusMark.GOOD;
-            case FAILED -> StatusMark.OVER;
-            case UNDECIDED, UNFINISHED -> StatusMark.ofAll(setting.cells());
-        };
     }
 
     public List<Metric> metrics() {

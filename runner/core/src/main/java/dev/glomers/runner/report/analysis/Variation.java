@@ -8,6 +8,7 @@ import dev.glomers.checkers.drawing.MarkStyle;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.ReportChoice;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunManifest;
@@ -42,8 +43,14 @@ public record Variation(
     /** The parameter that names the node, if the experiment compares nodes of several people. */
     static final String NODE = "node";
 
+    /** A tuning compares what it has minimized, and the metrics with a limit. */
     public static Variation of(Run run) {
-        return of(run, ReportChoice.NONE);
+        return of(
+                run,
+                TunedRun.of(run)
+                        .map(tuned -> new ReportChoice(
+                                tuned.metrics().stream().map(Metric::label).toList(), ""))
+                        .orElse(ReportChoice.NONE));
     }
 
     public static Variation of(Run run, ReportChoice requested) {

@@ -1,29 +1,70 @@
 package dev.glomers.runner.report.answer;
 
+import static java.util.Comparator.comparing;
+import static java.util.stream.Collectors.joining;
+
+import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.report.analysis.CaseSummary;
 import dev.glomers.runner.report.analysis.Variation;
-import java.util.ArrayList;
 import java.util.List;
 
-/** What one part of a run has shown: its failures, and a finding for each metric. */
-public sealed interface Answer permits CaseAnswer, Overview {
-    /** What the user has asked for and comparisons of designs, then the overview of faults, then the other cases. */
-    static List<Answer> of(Variation variation) {
-        List<CaseAnswer> cases = CaseAnswer.of(variation);
-        List<Answer> answers = new ArrayList<>();
-        cases.stream().filter(CaseAnswer::leads).forEach(answers::add);
-        Overview.ofFaults(variation).ifPresent(answers::add);
-        cases.stream().filter(answer -> !answer.leads()).forEach(answers::add);
-        return answers;
+/**
+ * What a case has shown along one axis. It does not depend on the other cases of the run.
+ *
+ * @param failures sentences on the tests that fail or miss a limit, which come before any figure
+ */
+public record Answer(CaseSummary summary, List<String> failures, List<Finding> findings) {
+    private static final int MIN_ADVISED_REPEATS = 5;
+
+    /** An answer for each summary that the user has asked for, or that varies something. Comparisons of designs come early. */
+    public static List<Answer> of(Variation variation) {
+        boolean isMatrix = CaseSummary.isMatrix(variation);
+        return CaseSummary.of(variation).stream()
+                .filter(it -> it.isChosen() || isMatrix && it.isComparable())
+                .filter(it ->
+                        it.cells().stream().anyMatch(cell -> !cell.metrics().isEmpty()))
+                .sorted(comparing(it -> !it.isChosen() && !it.comparesDesigns()))
+                .map(Answer::of)
+                .toList();
+    }
+
+    private static Answer of(CaseSummary summary) {
+        List<Contest> contests = Contest.along(summary.by(), summary);
+        return new Answer(
+                summary,
+                Shortfalls.of(summary),
+                summary.metrics().stream()
+                        .map(metric -> Finding.of(summary, contests, metric))
+                        .toList());
     }
 
     /** Empty if the answer covers the whole run. */
-    String name();
+    public String name() {
+        return summary.name();
+    }
 
-    List<CellRecord> cells();
+    public List<CellRecord> cells() {
+        return summary.cells();
+    }
 
-    /** Sentences on the tests that fail or miss a limit. They come before any figure. */
-    List<String> failures();
+    /** Whether a sentence names a difference that more repeats may decide. */
+    public boolean isOpen() {
+        return findings.stream().anyMatch(Finding::isOpen);
+    }
 
-    List<Finding> findings();
+    /** The number of repeats to try next. */
+    public int moreRepeats() {
+        return Math.max(
+                MIN_ADVISED_REPEATS, 2 * cells().size() / CellGroup.of(cells()).size());
+    }
+
+    /** The line of an experiment that asks for this answer. */
+    public String key() {
+        return "report: {metrics: [%s], by: %s}"
+                .formatted(
+                        summary.metrics().stream().map(Metric::label).collect(joining(", ")),
+                        summary.by().name());
+    }
 }

@@ -1,13 +1,15 @@
 package dev.glomers.runner.report.answer;
 
 import dev.glomers.runner.archive.CellGroup;
+import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.format.StatusMark;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * The table of a finding, of an overview or of a history. Its texts have no control characters.
+ * The table of a finding, of outages or of a history. Its texts have no control characters.
  *
  * @param headings usually metrics with their units, the most important one first
  * @param subheadings the columns below each heading, such as faults; one empty text if each heading is one column
@@ -36,8 +38,12 @@ public record AnswerTable(List<String> headings, List<String> subheadings, List<
      * @param value a mean; empty if the mark says it all
      * @param remark the count of the tests that were not valid, or the ratio of a step in a history; may be empty
      * @param mean the value as a number, for a bar or a shade; 0 if there is none
+     * @param example the test to which a page links, if any
      */
-    public record Entry(String value, StatusMark mark, String remark, double mean) {
+    public record Entry(String value, StatusMark mark, String remark, double mean, Optional<CellRecord> example) {
+        public Entry(String value, StatusMark mark, String remark, double mean) {
+            this(value, mark, remark, mean, Optional.empty());
+        }
 
         static Entry of(String value, StatusMark mark) {
             return new Entry(value, mark, "", 0);

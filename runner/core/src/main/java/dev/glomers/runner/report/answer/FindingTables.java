@@ -2,6 +2,7 @@ package dev.glomers.runner.report.answer;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.analysis.CaseSummary;
 import dev.glomers.runner.report.analysis.Dimension;
@@ -111,7 +112,12 @@ record FindingTables(Finding finding) {
         String failures = tests.failures() == 0
                 ? ""
                 : tests.failures() + "/" + tests.cells().size() + " not valid";
-        return new AnswerTable.Entry(value, mark, failures, 0);
+        return new AnswerTable.Entry(
+                value,
+                mark,
+                failures,
+                0,
+                tests.cells().stream().filter(CellRecord::showsBrokenNodes).findFirst());
     }
 
     private String figure(double mean, List<Double> limits) {

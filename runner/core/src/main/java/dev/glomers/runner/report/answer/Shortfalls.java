@@ -124,7 +124,7 @@ final class Shortfalls {
     }
 
     /** Designs that fare alike share a sentence. Along a numeric axis, a sentence says up to where all is well. */
-    static List<String> sentences(List<CellRecord> cells, Optional<Dimension> numbers) {
+    private static List<String> sentences(List<CellRecord> cells, Optional<Dimension> numbers) {
         List<String> designAxes = new ArrayList<>(Axes.ofDesigns(cells));
         numbers.ifPresent(axis -> designAxes.removeAll(axis.parameters()));
         Map<Shortfall, List<String>> names = new LinkedHashMap<>();

@@ -142,7 +142,7 @@ public record FindingChart(Finding finding) {
                 .map(limit -> new PointPanel.Line(false, limit, "limit"))
                 .toList();
         Axis across = new Axis(SettingWords.axis(by.name()), Scale.linear(Collections.max(numbers)));
-        return new PointPanel("", HEIGHT, across, axis, layers, limits, List.of());
+        return new PointPanel("", HEIGHT, across, axis, layers, limits);
     }
 
     private Panel rows(Axis axis, List<Dot> means, List<Dot> dots) {

@@ -91,7 +91,7 @@ record Scatter(RunComparison run, Metric metric, List<JudgedMetric> dots) {
         Axis across = new Axis(run.baseTitle() + unit, scale);
         Axis upwards = new Axis(run.runTitle() + unit, scale);
         String title = metric.words() + ":\n" + count();
-        return new PointPanel(title, HEIGHT, across, upwards, layers, List.of(), List.of());
+        return new PointPanel(title, HEIGHT, across, upwards, layers, List.of());
     }
 
     /** A dot has the colour of a clear change that it takes part in. */

@@ -69,8 +69,9 @@ public record ChangeRule(OptionalDouble threshold, double errorRate) {
     public MetricChange judge(Metric metric, List<Contrast> settings) {
         List<Sample> samples = settings.stream().flatMap(Contrast::both).toList();
         boolean isGeometric = isGeometric(metric, settings);
-        double before = mean(settings.stream().map(Contrast::before).toList(), isGeometric);
-        double after = mean(settings.stream().map(Contrast::after).toList(), isGeometric);
+        MeanScale scale = new MeanScale(metric, hasGeometricMeans(metric, settings), 0);
+        double before = scale.mean(settings.stream().map(Contrast::before).toList());
+        double after = scale.mean(settings.stream().map(Contrast::after).toList());
         int repeats = settings.stream().mapToInt(Contrast::repeats).min().orElseThrow();
         if (settings.stream().allMatch(Contrast::isIdentical)) {
             return new MetricChange(metric, this, before, before, repeats, Optional.empty(), Outcome.SAME);
@@ -84,23 +85,15 @@ public record ChangeRule(OptionalDouble threshold, double errorRate) {
         Optional<Uncertainty> assumed = isGeometric ? assumed(metric, samples, before, after) : Optional.empty();
         Optional<Uncertainty> narrower = Stream.concat(measured.stream(), assumed.stream())
                 .min(comparingDouble(it -> it.interval().high() - it.interval().low()));
-        Outcome outcome = narrower.map(it -> outcome(metric, before, after - before, it.interval()))
-                .orElse(Outcome.UNDECIDED);
-        return new MetricChange(metric, this, before, after, repeats, narrower, outcome);
+        return judge(metric, before, after, repeats, narrower);
     }
 
-    /** Judges two means by an interval of their difference that the caller has calculated; empty with too few repeats. */
-    MetricChange judge(Metric metric, double before, double after, int repeats, Optional<Interval> interval) {
-        Outcome outcome =
-                interval.map(it -> outcome(metric, before, after - before, it)).orElse(Outcome.UNDECIDED);
-        return new MetricChange(
-                metric,
-                this,
-                before,
-                after,
-                repeats,
-                interval.map(it -> new Uncertainty(it, Optional.empty())),
-                outcome);
+    /** Judges two means by the uncertainty of their difference, which is empty with too few repeats. */
+    MetricChange judge(Metric metric, double before, double after, int repeats, Optional<Uncertainty> uncertainty) {
+        Outcome outcome = uncertainty
+                .map(it -> outcome(metric, before, after - before, it.interval()))
+                .orElse(Outcome.UNDECIDED);
+        return new MetricChange(metric, this, before, after, repeats, uncertainty, outcome);
     }
 
     /** Whether {@link #judge} gives geometric means for these settings. */
@@ -119,19 +112,6 @@ public record ChangeRule(OptionalDouble threshold, double errorRate) {
             return (difference > 0) == metric.lessIsBetter() ? Outcome.WORSE : Outcome.BETTER;
         }
         return -tolerance <= interval.low() && interval.high() <= tolerance ? Outcome.NEGLIGIBLE : Outcome.UNDECIDED;
-    }
-
-    private static double mean(List<Sample> samples, boolean isGeometric) {
-        // Logarithms would add a rounding error to the mean of equal values.
-        boolean areEqual = samples.stream()
-                        .flatMap(it -> it.bySeed().values().stream())
-                        .distinct()
-                        .count()
-                == 1;
-        if (isGeometric && samples.size() > 1 && !areEqual) {
-            return StrictMath.exp(mean(samples.stream().map(Sample::logarithms).toList(), false));
-        }
-        return Estimate.mean(samples.stream().map(Sample::mean).toList());
     }
 
     private Uncertainty measured(Metric metric, List<Contrast> settings, double base, boolean isGeometric) {

@@ -48,6 +48,14 @@ public record Factorial(MeanScale scale, List<List<Sample>> samples) {
         return scale.apply(mean(to)) - scale.apply(mean(from));
     }
 
+    /** Two levels in each setting. */
+    public List<Contrast> contrasts(int from, int to) {
+        return IntStream.range(0, samples.get(from).size())
+                .mapToObj(setting -> new Contrast(
+                        samples.get(from).get(setting), samples.get(to).get(setting)))
+                .toList();
+    }
+
     /** The main effect of going from one level to each level, as one of so many comparisons of a finding. */
     public List<MetricChange> effects(int from, int comparisons) {
         List<SortedMap<String, Double>> byLevel = byLevelAndSeed(haveSameSeeds());
@@ -57,10 +65,13 @@ public record Factorial(MeanScale scale, List<List<Sample>> samples) {
         List<MetricChange> effects = new ArrayList<>();
         for (int to = 0; to < samples.size(); to++) {
             double after = mean(to);
-            Optional<Interval> change = error.map(
-                            it -> it.estimate(scale.apply(after)).interval(ERROR_RATE / comparisons))
-                    .map(it -> new Interval(scale.invert(it.low()) - before, scale.invert(it.high()) - before));
-            effects.add(ChangeRule.USUAL.judge(scale.metric(), before, after, repeats, change));
+            Optional<MetricChange.Uncertainty> uncertainty = error.map(it -> {
+                Interval ends = it.estimate(scale.apply(after)).interval(ERROR_RATE / comparisons);
+                return new MetricChange.Uncertainty(
+                        new Interval(scale.invert(ends.low()) - before, scale.invert(ends.high()) - before),
+                        Optional.of(it.estimate(scale.apply(after) - scale.apply(before))));
+            });
+            effects.add(ChangeRule.USUAL.judge(scale.metric(), before, after, repeats, uncertainty));
         }
         return effects;
     }

@@ -29,11 +29,13 @@ public record MeanScale(Metric metric, boolean isLogarithmic, double shift) {
         return isLogarithmic ? StrictMath.log(value + shift) : value;
     }
 
-    double invert(double scaled) {
-        if (metric.unit() == Metric.Unit.FRACTION) {
-            return Math.max(0, Math.min(1, scaled));
-        }
+    private double unscaled(double scaled) {
         return isLogarithmic ? Math.max(0, StrictMath.exp(scaled) - shift) : scaled;
+    }
+
+    /** The end of an interval, which a share cannot have below 0 or above 1. */
+    double invert(double scaled) {
+        return metric.unit() == Metric.Unit.FRACTION ? Math.max(0, Math.min(1, scaled)) : unscaled(scaled);
     }
 
     /** Each sample has the same weight. */
@@ -42,7 +44,7 @@ public record MeanScale(Metric metric, boolean isLogarithmic, double shift) {
         double first = samples.get(0).min();
         return samples.stream().allMatch(sample -> sample.min() == first && sample.max() == first)
                 ? first
-                : invert(Estimate.mean(samples.stream().map(this::scaledMean).toList()));
+                : unscaled(Estimate.mean(samples.stream().map(this::scaledMean).toList()));
     }
 
     double scaledMean(Sample sample) {

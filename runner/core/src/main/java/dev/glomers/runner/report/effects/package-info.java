@@ -1,6 +1,5 @@
 /**
- * The rule that tells a change of a metric from the noise between seeds, and the effects that it finds in an
- * experiment's matrix.
+ * The rules that tell a change of a metric from the noise between seeds.
  */
 @NullMarked
 package dev.glomers.runner.report.effects;

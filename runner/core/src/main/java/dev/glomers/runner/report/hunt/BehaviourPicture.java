@@ -39,7 +39,6 @@ final class BehaviourPicture {
                 new Axis("tests, in the order of their seeds", Scale.until(curve.tests())),
                 new Axis("different behaviours", Scale.over(List.of(0.0, (double) curve.behaviours()), false)),
                 List.of(Layer.curve(0, corners)),
-                List.of(),
                 List.of());
         String title = "Whether the hunt still finds new behaviour";
         List<Chart.Entry> legend = List.of(new Chart.Entry(MarkStyle.ofSeries(0, true), "seen so far"));

@@ -454,12 +454,13 @@ final class AnswerTest {
             addSteady("star", "node-count=3 nemesis=" + fault, 2);
             addSteady("star", "node-count=9 nemesis=" + fault, 8);
         }
+        cells.forEach(cell -> cell.with(Metric.OK_FRACTION, 1));
         String effects = Files.readString(report().resolveSibling("effects.csv"));
 
         assertTrue(
                 effects.lines().anyMatch(row -> row.matches(".*per-op,nemesis,none,kill,,2,4,4,.*,geometric")),
                 effects);
-        assertTrue(effects.lines().anyMatch(row -> row.matches(".*per-op,node-count,.*,1,2,8,.*,arithmetic")), effects);
+        assertTrue(effects.lines().anyMatch(row -> row.matches(".*ok-fraction,node-count,.*,arithmetic")), effects);
     }
 
     private Path report() {

@@ -50,7 +50,7 @@ final class FalseClaimsIT {
                 }
             }
             Run run = new Run(Path.of("trial"), SampleRuns.manifest("trial", "Which?", List.of()), cells);
-            return CaseAnswer.of(Variation.of(run, new ReportChoice(List.of("msgs-per-op"), axis)))
+            return Answer.of(Variation.of(run, new ReportChoice(List.of("msgs-per-op"), axis)))
                     .get(0)
                     .findings()
                     .get(0);

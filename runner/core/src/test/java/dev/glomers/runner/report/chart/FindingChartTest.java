@@ -11,7 +11,7 @@ import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.archive.SampleRuns;
 import dev.glomers.runner.report.analysis.Variation;
-import dev.glomers.runner.report.answer.CaseAnswer;
+import dev.glomers.runner.report.answer.Answer;
 import dev.glomers.runner.report.answer.Finding;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ final class FindingChartTest {
 
     private static String plot(List<CellRecord> cells) {
         Run run = new Run(Path.of("trial"), SampleRuns.manifest("trial", "?", List.of()), cells);
-        Finding finding = CaseAnswer.of(Variation.of(run, new ReportChoice(List.of("msgs-per-op"), "node-count")))
+        Finding finding = Answer.of(Variation.of(run, new ReportChoice(List.of("msgs-per-op"), "node-count")))
                 .get(0)
                 .findings()
                 .get(0);

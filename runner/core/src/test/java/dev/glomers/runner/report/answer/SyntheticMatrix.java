@@ -1,4 +1,4 @@
-package dev.glomers.runner.report.effects;
+package dev.glomers.runner.report.answer;
 
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
