@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * a minority without any node, or a partition so short that no message meets it.
  */
 public final class TestedFaults {
+    /** Shorter partitions miss the messages of any node, and so do not show that the nodes can do without them. */
+    private static final long MIN_NOTED_MS = 1000;
 
     private final FaultEffects effects;
     private final List<Op> ops;
@@ -86,7 +88,8 @@ public final class TestedFaults {
     public boolean isOnlyNoted(Fault fault) {
         return fault == Fault.PARTITION
                 && Workloads.isOfChallenge(effects.scene().name())
-                && hadNoChance(fault);
+                && hadNoChance(fault)
+                && effects.of(fault).durationMs() >= MIN_NOTED_MS;
     }
 
     /** The number of kills with a victim for which this holds. */
