@@ -87,6 +87,7 @@ static nanos read_cpu(struct process *p, bool has_children) {
 static nanos cpu_of(struct process *p) { return read_cpu(p, false); }
 
 // A script that starts a node may run a compiler first, and then the node as its child.
+// NOLINTNEXTLINE(misc-no-recursion): the depth is that of the tree of processes.
 static nanos cpu_with_descendants(struct process *p) {
     nanos cpu = read_cpu(p, true);
     for (struct process *child = processes; child < processes + process_count; child++)

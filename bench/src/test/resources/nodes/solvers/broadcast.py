@@ -29,7 +29,7 @@ class Broadcast(Node):
             threading.Thread(target=lambda: json.dumps(self.seen), name="gossip").start()
 
     async def on_read(self, body):
-        return {"messages": sorted(self.seen)[-20 if MISTAKE == "keeps-newest" else 0 :]}
+        return {"messages": sorted(self.seen)[-20 if MISTAKE == "keeps-newest" else 0:]}
 
     async def on_broadcast(self, body):
         self.learn(body["message"])

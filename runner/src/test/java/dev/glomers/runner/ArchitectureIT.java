@@ -71,7 +71,7 @@ final class ArchitectureIT {
             "client.template.{TemplateReader,TemplateText,ValuePath}",
             "nemesis.{Fault,FaultScopes}",
             "scenario.{Event,FaultScript,Scenario,ScenarioException}",
-            "sim.FaultModel",
+            "sim.{EngineRules,FaultModel,ServiceCounts}",
             "workload.{NamedWorkload,Timeouts,WorkloadFactory,WorkloadOptions,Workloads}",
             // Running it.
             "session.{NodeProbe,Recovery,Session,SessionObserver}",

@@ -34,9 +34,7 @@ final class EnvironmentPageTest {
 
     /** Many variables reach {@code getenv} through a constant, so every string that looks like a variable counts. */
     private static final List<Pattern> IN_JAVA = List.of(
-            CALL,
-            Pattern.compile("\"(_?[A-Z][A-Z0-9]*_[A-Z0-9_]*|[a-z]+_proxy)[\"=]"),
-            Pattern.compile("\\$\\{env:(\\w+)"));
+            CALL, Pattern.compile("\"(_?[A-Z][A-Z0-9]*_\\w*|[a-z]+_proxy)[\"=]"), Pattern.compile("\\$\\{env:(\\w+)"));
 
     /** Scripts write their own variables in lower case. */
     private static final List<Pattern> IN_SCRIPTS =
