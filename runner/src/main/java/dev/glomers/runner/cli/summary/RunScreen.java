@@ -148,7 +148,9 @@ public record RunScreen(Terminal terminal, Run run) {
                         part.text("To compare something else, add a line like this to the experiment:", Style.FAINT);
                         part.detail(first.key());
                     });
+            // The screen may have no room for a later answer that nobody has asked for.
             OptionalInt repeats = answers.stream()
+                    .filter(answer -> answer.summary().isChosen() || answer.equals(answers.get(0)))
                     .filter(Answer::isOpen)
                     .mapToInt(Answer::moreRepeats)
                     .max();

@@ -13,11 +13,11 @@ import java.math.MathContext;
 import java.util.List;
 
 /** The figures of findings, as a person would say them. */
-final class Amounts {
+public final class Amounts {
     private Amounts() {}
 
     /** {@code 1,630 ms}, {@code 94.6 %}. */
-    static String of(Metric metric, double value) {
+    public static String of(Metric metric, double value) {
         return metric.unit() == Metric.Unit.FRACTION ? percent(value, List.of()) : Numbers.mean(metric, value);
     }
 

@@ -14,6 +14,8 @@ import dev.glomers.runner.report.effects.ChangeRule;
 import dev.glomers.runner.report.effects.Sample;
 import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.report.format.Numbers;
+import dev.glomers.runner.report.format.SafeText;
+import dev.glomers.runner.report.format.SettingWords;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,6 +55,13 @@ record Caveats(Finding finding) {
         if (!summary.confounders().isEmpty() && summary.by().isOfPrograms()) {
             caveats.add("The cases also differ in " + Enumeration.and(summary.confounders()) + ".");
         }
+        if (isBelowOneHop()
+                && finding.statement()
+                        .effect()
+                        .filter(effect -> !effect.hasRatio())
+                        .isPresent()) {
+            caveats.add("0 ms means that no read came early enough to miss the value.");
+        }
         double lowestLimit =
                 Numbers.limits(summary.cells(), finding.metric()).stream().reduce(Double.POSITIVE_INFINITY, Math::min);
         if (waitsInLine()
@@ -79,6 +88,16 @@ record Caveats(Finding finding) {
             notes.add("Stable latency is a lower bound, and in places below one hop. To tighten it, raise rate"
                     + (waitsInLine() ? " and turn on overtaking." : "."));
         }
+        // The name of a case does not show the arguments on which its verdicts depend.
+        Map<String, List<CellRecord>> cases = CellGroup.by(finding.summary().cells(), CellRecord::name);
+        cases.forEach((name, tests) -> {
+            String arguments = SettingWords.arguments(tests.get(0));
+            if (cases.size() > 1
+                    && !arguments.isEmpty()
+                    && Axes.ofPrograms(tests).isEmpty()) {
+                notes.add(SafeText.visible(name) + " has " + arguments + ".");
+            }
+        });
         if (!metric.caveat().isEmpty()) {
             notes.add(metric.caveat());
         }

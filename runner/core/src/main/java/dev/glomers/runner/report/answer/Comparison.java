@@ -121,7 +121,7 @@ public record Comparison(CaseSummary summary, List<Integer> values, List<Contest
                     DoubleSummaryStatistics means = groups(other).values().stream()
                             .mapToDouble(own -> factorial.within(own).mean(largest))
                             .summaryStatistics();
-                    return other.isOfPrograms() || means.getMax() > FAR_APART * means.getMin();
+                    return other.isOfPrograms() && !other.isNumeric() || means.getMax() > FAR_APART * means.getMin();
                 })
                 .findFirst();
     }

@@ -76,7 +76,7 @@ record Curve(Form form, double slope) {
                         + SettingWords.step(axis.name())
                                 .map(each -> step + " for each " + each)
                                 .orElse("");
-            case SQUARE -> "with its square, " + ends;
+            case SQUARE -> "quadratically, " + ends;
             case LOGARITHM -> ends + step + " with each doubling";
             case INVERSE -> "in inverse proportion, " + ends;
         };

@@ -13,8 +13,6 @@ import java.util.stream.Stream;
 
 /** Says what faults, a number or another condition do to a metric. */
 record EffectSentences(Comparison comparison) {
-    private static final int MAX_NAMED_FAULTS = 2;
-
     Statement statement() {
         List<MetricChange> effects = comparison.effects(0);
         if (comparison.axis().isNumeric()) {
@@ -95,22 +93,27 @@ record EffectSentences(Comparison comparison) {
                 .orElse(faults.get(0));
         MetricChange effect = effects.get(worst);
         // If nothing is clear, the faults that come close to the worst one are as suspect as that.
-        List<String> others = faults.stream()
+        List<Integer> others = faults.stream()
                 .filter(level -> level != worst && effects.get(level).isRise() == effect.isRise())
                 .filter(level -> effect.isClear()
                         ? clear.contains(level)
                         : effects.get(level).isOpen() && 2 * effects.get(level).size() >= effect.size())
-                .map(comparison::words)
                 .toList();
         String condition = faults.size() > 1 && !effect.exceedsThreshold()
                 ? "Under each fault"
                 : "Under " + comparison.words(worst);
-        String named = others.size() <= MAX_NAMED_FAULTS
-                ? String.join(" and ", others)
-                : Plural.of(others.size(), "other fault");
-        String also = others.isEmpty()
-                ? ""
-                : ", and it also " + (effect.isClear() ? verb(effect) : "appears to do so") + " under " + named;
+        String also = "";
+        if (others.size() == 1 && comparison.mixedAxis().isEmpty()) {
+            also = ", and to %s under %s"
+                    .formatted(amount(effects.get(others.get(0)).after()), comparison.words(others.get(0)));
+        } else if (!others.isEmpty()) {
+            also = ", and it also %s with %s"
+                    .formatted(
+                            effect.isClear() ? verb(effect) : "appears to do so",
+                            others.size() == 1
+                                    ? comparison.words(others.get(0))
+                                    : Plural.of(others.size(), "other fault"));
+        }
         return qualified("Under " + comparison.words(worst), worst, change(condition, effect, also));
     }
 
@@ -119,7 +122,7 @@ record EffectSentences(Comparison comparison) {
         boolean isMixed = comparison.mixedAxis().isPresent();
         String predicate;
         if (!effect.exceedsThreshold()) {
-            predicate = "stays about the same" + (isMixed ? "" : ", at " + amount(effect.before()));
+            predicate = "stays about the same" + (isMixed ? "" : ", at " + amount(effect.after()));
         } else if (!Amounts.hasFactor(effect)) {
             predicate = whole(effect);
         } else {

@@ -82,7 +82,7 @@ record FindingTables(Finding finding) {
                         Stream.of(row.mark()), row.entries().stream().map(AnswerTable.Entry::mark)))
                 .filter(mark -> mark != StatusMark.GOOD)
                 .distinct()
-                .map(mark -> mark.sign() + " "
+                .map(mark -> mark.sign() + " = "
                         + (mark == StatusMark.UNSURE ? "some tests have no verdict, and do not count" : mark.meaning())
                         + ".")
                 .collect(joining(" "));

@@ -15,6 +15,7 @@ import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.analysis.Dimension;
 import dev.glomers.runner.report.answer.Alternative;
+import dev.glomers.runner.report.answer.Amounts;
 import dev.glomers.runner.report.answer.Contest;
 import dev.glomers.runner.report.answer.Finding;
 import dev.glomers.runner.report.effects.ChangeRule;
@@ -39,8 +40,11 @@ public record FindingChart(Finding finding) {
     private static final int SETTINGS = 1;
     private static final int FIRST_LINE = 2;
 
-    /** @param value the index on the compared axis */
-    private record Dot(int series, int value, double figure, String words) {}
+    /**
+     * @param value the index on the compared axis
+     * @param figure in the unit of the chart's axis
+     */
+    private record Dot(int series, int value, double figure, String amount, String words) {}
 
     public Chart draw() {
         List<Dot> means = means();
@@ -52,10 +56,9 @@ public record FindingChart(Finding finding) {
         Scale scale = finding.lines().isEmpty() || by.isNumeric()
                 ? Scale.linear(figures.stream().reduce(0.0, Math::max))
                 : Scale.over(figures, ChangeRule.isLatency(finding.metric()));
-        boolean isShare = finding.metric().unit() == Metric.Unit.FRACTION
-                && scale.high() > 1
-                && figures.stream().allMatch(it -> it <= 1);
-        Axis axis = new Axis(Numbers.nameWithUnit(finding.metric()), isShare ? Scale.until(1) : scale);
+        Axis axis = isShare()
+                ? new Axis(finding.metric().words() + " in %", scale.high() > 100 ? Scale.until(100) : scale)
+                : new Axis(Numbers.nameWithUnit(finding.metric()), scale);
         Panel panel = by.isNumeric() ? curves(axis, means, dots) : rows(axis, means, dots);
         return Chart.of(finding.metric().words() + " by " + by.name(), legend(), List.of(panel));
     }
@@ -117,11 +120,16 @@ public record FindingChart(Finding finding) {
     }
 
     private Dot dot(int series, int value, double figure, String name) {
-        return new Dot(
-                series,
-                value,
-                Math.max(0, figure),
-                SafeText.visible(name) + ": " + Numbers.mean(finding.metric(), figure));
+        String amount = Amounts.of(finding.metric(), figure);
+        return new Dot(series, value, onAxis(figure), amount, SafeText.visible(name) + ": " + amount);
+    }
+
+    private boolean isShare() {
+        return finding.metric().unit() == Metric.Unit.FRACTION;
+    }
+
+    private double onAxis(double figure) {
+        return Math.max(0, isShare() ? 100 * figure : figure);
     }
 
     private Panel curves(Axis axis, List<Dot> means, List<Dot> dots) {
@@ -137,6 +145,7 @@ public record FindingChart(Finding finding) {
                 .forEach((series, own) -> layers.add(
                         Layer.marks(series, "", own.stream().map(point).toList())));
         List<PointPanel.Line> limits = Numbers.limits(finding.summary().cells(), finding.metric()).stream()
+                .map(this::onAxis)
                 .filter(limit ->
                         limit > axis.scale().low() && limit <= axis.scale().high())
                 .map(limit -> new PointPanel.Line(false, limit, "limit"))
@@ -163,7 +172,7 @@ public record FindingChart(Finding finding) {
                     .map(dot -> new RowPanel.Mark(
                             dot.series(),
                             dot.figure(),
-                            isBar && dot.series() == FIRST_LINE ? Numbers.mean(finding.metric(), dot.figure()) : "",
+                            isBar && dot.series() == FIRST_LINE ? dot.amount() : "",
                             dot.words()))
                     .toList();
             rows.add(new RowPanel.Row(label, span, marks));

@@ -1,10 +1,13 @@
 package dev.glomers.runner.report.format;
 
 import static java.util.Comparator.comparingDouble;
+import static java.util.stream.Collectors.joining;
 
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.support.Enumeration;
+import dev.glomers.runner.archive.CellGroup;
+import dev.glomers.runner.archive.CellRecord;
 import java.util.List;
 import java.util.Optional;
 
@@ -50,6 +53,7 @@ public final class SettingWords {
                     case "node", "program", "command", "strategy" ->
                         values.equals(Axes.NONE) ? "default " + parameter : values;
                     case "nemesis" -> values.replace(Axes.NONE, "no faults");
+                    case "topology" -> values + " topology";
                     case "time-limit" -> "tests of " + values + " s";
                     case "nemesis-interval" -> "faults change about every " + values + " s";
                     case "concurrency" -> clients(values);
@@ -137,5 +141,15 @@ public final class SettingWords {
                     default -> "";
                 })
                 .orElse("");
+    }
+
+    /** The arguments that the experiment gives the test's node, beside its strategy: {@code keep-in: storage}. */
+    public static String arguments(CellRecord cell) {
+        return SafeText.visible(cell.parameters().keySet().stream()
+                .filter(name ->
+                        !Axes.isOption(name) && !Axes.TASKS.contains(name) && !CellGroup.REPETITION.contains(name))
+                .filter(name -> !Axes.PROGRAM.contains(name) && !name.equals("strategy"))
+                .map(name -> name + ": " + Axes.value(cell, name))
+                .collect(joining(", ")));
     }
 }

@@ -152,7 +152,7 @@ final class AnswerTest {
         choose("topology", Metric.MSGS_PER_OP);
 
         assertSentences(
-                "topology tree4 has the fewest messages per operation: 10, against 30 for the next best (topology grid).");
+                "tree4 topology has the fewest messages per operation: 10, against 30 for the next best (grid topology).");
     }
 
     @Test
@@ -199,7 +199,7 @@ final class AnswerTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             node-count=5 10 25 50  | 5.8 17 52 109 | rises linearly from 5.8 to 109, by about 2.3 for each further node.
-            node-count=3 5 9 17    | 6 20 72 272   | rises with its square, from 6 to 272.
+            node-count=3 5 9 17    | 6 20 72 272   | rises quadratically, from 6 to 272.
             node-count=2 4 8 64    | 10 20 30 60   | rises from 10 to 60, by about 10 with each doubling.
             flush=50ms 100ms 400ms | 8 4 1         | falls in inverse proportion, from 8 to 1.
             rate=10 20 40          | 3 5 9         | rises linearly from 3 to 9.
@@ -227,7 +227,7 @@ final class AnswerTest {
         choose("nemesis", Metric.MSGS_PER_OP);
 
         assertSays("Under pauses, the number of messages per operation appears to rise by 17 %, from 11 to 12.8,"
-                + " and it also appears to do so under kills, but that may be chance.");
+                + " and to 12.2 under kills, but that may be chance.");
         assertSays("The difference is +17 % (95 % interval: −");
     }
 
@@ -288,7 +288,7 @@ final class AnswerTest {
         addSteady("star", "nemesis=loss", 2);
 
         assertSentences(
-                "Under kills, the number of messages per operation rises 3 times, from 2 to 6, and it also rises under pauses.");
+                "Under kills, the number of messages per operation rises 3 times, from 2 to 6, and to 3 under pauses.");
     }
 
     @Test

@@ -10,13 +10,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("short")
-final class FaultGridIT {
+final class FaultCasesIT {
     private static final String TWO_CASES = """
             question: What breaks?
             workload: g-counter
@@ -36,8 +35,6 @@ final class FaultGridIT {
               - {name: plain, node: g-counter}
             """;
 
-    private static final Pattern LINK = Pattern.compile("\\[([^]]*)]\\(cells/[^)]*\\)");
-
     @TempDir
     private Path directory = Path.of("");
 
@@ -49,56 +46,37 @@ final class FaultGridIT {
         return Archive.open(results).runs().get(0);
     }
 
-    /** The rows of the grid, without links and the names of the programs. */
-    private static List<String> grid(String markdown) {
-        return markdown.lines()
-                .dropWhile(line -> !line.startsWith("| design |"))
-                .takeWhile(line -> line.startsWith("|"))
-                .filter(line -> !line.startsWith("| ---"))
-                .map(line -> LINK.matcher(line).replaceAll("$1").replaceAll("<br>[^|]*", " "))
-                .toList();
-    }
-
     @Test
-    void manyCasesThatVaryOnlyTheNemesisShareAGridInPlaceOfTheirCharts() throws IOException {
+    void casesThatVaryOnlyTheNemesisShareOneFinding() throws IOException {
         Path run = run(TWO_CASES + MORE_CASES);
         String markdown = Files.readString(run.resolve("report.md"));
 
         assertEquals(
-                List.of(
-                        "| design | none | duplicate | slow |",
-                        "| **known** | ✓ passes | ⊗ wrong-sum | – |",
-                        "| **rivals, totals** | ✓ passes | ✓ passes | – |",
-                        "| **rivals, naive** | ✓ passes | ✗ invalid, not as expected | – |",
-                        "| **hoped** | ✓ passes | ▲ valid, not as expected | – |",
-                        "| **slowed** | ✓ passes | – | ✓ passes |",
-                        "| **plain** | ✓ passes | ✓ passes | – |"),
-                grid(markdown));
-        assertTrue(markdown.contains("\n## sizes\n") && markdown.contains("\n## rivals\n"), markdown);
-        assertFalse(markdown.contains("\n## known\n"), markdown);
+                List.of("## rivals", "## sizes", "## faults"),
+                markdown.lines()
+                        .filter(line -> line.matches("## (rivals|sizes|faults|known|plain)"))
+                        .toList());
+        assertTrue(markdown.contains("known fails in the one test, as expected."), markdown);
+        assertTrue(markdown.contains("| share of requests served | known | hoped | slowed | plain |"), markdown);
+        assertTrue(markdown.contains("- **hoped, duplicate**: verdict is valid, expected invalid"), markdown);
         String page = Files.readString(run.resolve("report.html"));
-        assertTrue(page.contains("<a class=\"chip expected\" href=\"cells/known,nemesis=duplicate/cell.html\">"));
-        assertTrue(page.contains("<h2>sizes "), "the case with two axes has its own table");
+        assertTrue(page.contains("<a href=\"cells/known,nemesis=duplicate/cell.html\">⊗"), page);
         assertFalse(page.contains("<ol class=\"cases\">"), "cards would repeat its table");
     }
 
     @Test
-    void fewCasesAlsoKeepTheirCharts() throws IOException {
-        String markdown = Files.readString(run(TWO_CASES).resolve("report.md"));
-
-        assertEquals(4, grid(markdown).size(), markdown);
-        assertTrue(markdown.contains("\n## known\n"), markdown);
+    void aSingleSuchCaseKeepsItsOwnFindings() throws IOException {
+        assertTrue(Files.readString(run(TWO_CASES).resolve("report.md")).contains("\n## known\n"));
     }
 
     @Test
-    void aRowNamesTheArgumentsOnWhichItsVerdictsDepend() throws IOException {
+    void aNoteNamesTheArgumentsOnWhichTheVerdictsOfACaseDepend() throws IOException {
         Path run = run(
                 TWO_CASES + MORE_CASES
                         + "  - {name: stored, workload: broadcast, node: {program: broadcast, args: {strategy: gossip, keep-in: storage}}}");
 
         for (String file : List.of("report.md", "report.html")) {
-            assertTrue(Files.readString(run.resolve(file)).contains("broadcast (gossip) with keep-in: storage"), file);
+            assertTrue(Files.readString(run.resolve(file)).contains("stored has keep-in: storage."), file);
         }
-        assertTrue(Printed.by("show", run.toString()).out().contains("stored has keep-in: storage."));
     }
 }
