@@ -54,7 +54,8 @@
 <section class="answer" id="verdict">
 <h1><b class="sign ${mark.label()}">${mark.sign()}</b> ${page.label()}</h1>
 @if(page.beginsWithCause())
-<p class="trouble cause">${page.explanation()}</p>
+!{String cause = page.explanation().lines().findFirst().orElse("");}
+<p class="trouble cause"><b>${cause}</b>${page.explanation().substring(cause.length())}</p>
 @endif
 @if(!drawings.isEmpty())
 <div id="wrong">

@@ -26,7 +26,7 @@
 </header>
 <main>
 $unsafe{Chart.shapes()}
-<section class="answer${page.findings().isEmpty() || page.isTuning() ? "" : " before-findings"}">
+<section class="answer${page.findings().isEmpty() ? "" : " before-findings"}">
 <h1>${manifest.question()}</h1>
 <div class="verdict">
 <p class="headline"><b class="sign ${page.answer().mark().label()}">${page.answer().mark().sign()}</b> ${page.answer().headline()}</p>

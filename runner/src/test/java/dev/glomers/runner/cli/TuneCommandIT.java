@@ -2,9 +2,11 @@ package dev.glomers.runner.cli;
 
 import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.needs.Need;
+import dev.glomers.runner.archive.Archive;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,6 +62,13 @@ final class TuneCommandIT {
         assertTrue(Printed.by("list", "--results", results).out().contains("x-tune/"));
         assertTrue(
                 Printed.by("show", "x-tune", "--results", results).out().contains("Which max-latency needs the least"));
+        String report =
+                Files.readString(Archive.open(Path.of(results)).runs().get(0).resolve("report.md"));
+        assertTrue(
+                report.contains("ms costs least: msgs-per-op is ")
+                        && report.contains("(report-1-stable-latency.max.svg)"),
+                report);
+        assertFalse(report.contains("the limit stable-latency.max"), report);
     }
 
     @Test

@@ -92,7 +92,7 @@ final class CellPagesIT {
         Files.createDirectories(run.resolve("cells/a/store"));
         Files.writeString(run.resolve("cells/a/store/spacetime.html"), "");
         String page = page(reported(run), "a");
-        assertTrue(page.contains(">" + why + "</p>"), page);
+        assertTrue(page.replace("</b>", "").contains(">" + why + "</p>"), page);
         assertTrue(page.contains("<a href=\"store/spacetime.html#value\">See where it went wrong</a>"), page);
     }
 

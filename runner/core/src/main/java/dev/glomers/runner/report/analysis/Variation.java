@@ -43,17 +43,17 @@ public record Variation(
     /** The parameter that names the node, if the experiment compares nodes of several people. */
     static final String NODE = "node";
 
-    /** A tuning compares what it has minimized, and the metrics with a limit. */
     public static Variation of(Run run) {
-        return of(
-                run,
-                TunedRun.of(run)
-                        .map(tuned -> new ReportChoice(
-                                tuned.metrics().stream().map(Metric::label).toList(), ""))
-                        .orElse(ReportChoice.NONE));
+        return of(run, ReportChoice.NONE);
     }
 
-    public static Variation of(Run run, ReportChoice requested) {
+    /** By default, a tuning compares what it has minimized, and the metrics with a limit. */
+    public static Variation of(Run run, ReportChoice chosen) {
+        ReportChoice requested = TunedRun.of(run)
+                .filter(any -> chosen.metrics().isEmpty())
+                .map(tuned -> new ReportChoice(
+                        tuned.metrics().stream().map(Metric::label).toList(), chosen.by()))
+                .orElse(chosen);
         List<CellRecord> cells = run.cells();
         TreeSet<String> names = new TreeSet<>();
         cells.forEach(cell -> names.addAll(cell.parameters().keySet()));

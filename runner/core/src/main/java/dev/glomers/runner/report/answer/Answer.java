@@ -7,8 +7,10 @@ import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.analysis.CaseSummary;
+import dev.glomers.runner.report.analysis.TunedRun;
 import dev.glomers.runner.report.analysis.Variation;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a case has shown along one axis. It does not depend on the other cases of the run.
@@ -21,12 +23,13 @@ public record Answer(CaseSummary summary, List<String> failures, List<Finding> f
     /** An answer for each summary that the user has asked for, or that varies something. Comparisons of designs come early. */
     public static List<Answer> of(Variation variation) {
         boolean isMatrix = CaseSummary.isMatrix(variation);
+        Optional<TunedRun> tuned = TunedRun.of(variation.run());
         return CaseSummary.of(variation).stream()
                 .filter(it -> it.isChosen() || isMatrix && it.isComparable())
                 .filter(it ->
                         it.cells().stream().anyMatch(cell -> !cell.metrics().isEmpty()))
                 .sorted(comparing(it -> !it.isChosen() && !it.comparesDesigns()))
-                .map(Answer::of)
+                .map(summary -> tuned.map(it -> ofTuning(summary, it)).orElseGet(() -> of(summary)))
                 .toList();
     }
 
@@ -38,6 +41,14 @@ public record Answer(CaseSummary summary, List<String> failures, List<Finding> f
                 summary.metrics().stream()
                         .map(metric -> Finding.of(summary, contests, metric))
                         .toList());
+    }
+
+    /** A tuning tries what lies beyond the limits, and many of its candidates are nearly alike, so only its choice matters. */
+    private static Answer ofTuning(CaseSummary summary, TunedRun tuned) {
+        List<Finding> findings = of(summary).findings().stream()
+                .map(it -> it.saying(it.metric() == tuned.cost() ? Statement.plain(tuned.headline()) : it.range()))
+                .toList();
+        return new Answer(summary, List.of(), findings);
     }
 
     /** Empty if the answer covers the whole run. */

@@ -104,7 +104,7 @@ record EffectSentences(Comparison comparison) {
                 : "Under " + comparison.words(worst);
         String also = "";
         if (others.size() == 1 && comparison.mixedAxis().isEmpty()) {
-            also = ", and to %s under %s"
+            also = ", compared with %s under %s"
                     .formatted(amount(effects.get(others.get(0)).after()), comparison.words(others.get(0)));
         } else if (!others.isEmpty()) {
             also = ", and it also %s with %s"

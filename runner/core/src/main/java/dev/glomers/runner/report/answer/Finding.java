@@ -139,6 +139,19 @@ public record Finding(
                                         owner));
     }
 
+    /** The figures of all values, without a comparison. */
+    Statement range() {
+        return figures(
+                summary.by(),
+                contests,
+                IntStream.range(0, summary.by().size()).boxed().toList(),
+                scale);
+    }
+
+    Finding saying(Statement other) {
+        return new Finding(summary, contests, scale, comparison, other);
+    }
+
     public Metric metric() {
         return scale.metric();
     }

@@ -227,7 +227,7 @@ final class AnswerTest {
         choose("nemesis", Metric.MSGS_PER_OP);
 
         assertSays("Under pauses, the number of messages per operation appears to rise by 17 %, from 11 to 12.8,"
-                + " and to 12.2 under kills, but that may be chance.");
+                + " compared with 12.2 under kills, but that may be chance.");
         assertSays("The difference is +17 % (95 % interval: −");
     }
 
@@ -288,7 +288,7 @@ final class AnswerTest {
         addSteady("star", "nemesis=loss", 2);
 
         assertSentences(
-                "Under kills, the number of messages per operation rises 3 times, from 2 to 6, and to 3 under pauses.");
+                "Under kills, the number of messages per operation rises 3 times, from 2 to 6, compared with 3 under pauses.");
     }
 
     @Test
