@@ -97,7 +97,8 @@ def page(rows: list[Row], engines: list[str], version: str, seed: int) -> str:
         return textwrap.fill(" ".join(text.split()), 120, break_on_hyphens=False)
 
     engine_method = f"""Each engine ran one test of each node, with {version}, `--seed {seed} --no-shrink`, and otherwise the
-        defaults of an experiment, which include no search for races. A node whose mistake only some seeds show gets several.""" if engines else ""
+        defaults of an experiment, which include no search for races. A node whose mistake only some seeds
+        show gets several.""" if engines else ""
     return "\n\n".join([
         "# Official verdicts",
         prose("""A solver's ground truth is plain `maelstrom test`, on the real clock and without the patch of Glomers. This page
