@@ -3,6 +3,7 @@ package dev.glomers.runner.report;
 import static java.util.Comparator.comparingDouble;
 import static java.util.stream.Collectors.joining;
 
+import dev.glomers.bench.plan.TestOption;
 import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellGroup;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
 public record FaultTable(List<Injected> injections) {
     public static final String HEADING = "Which faults stopped the service?";
 
-    private static final String NODE_COUNT = "node-count";
+    private static final String NODE_COUNT = TestOption.NODE_COUNT.label();
 
     /** The ops of the nemesis wait for the nodes, as in a restart, so their times vary a little. */
     private static final double TOLERANCE_SECONDS = 0.5;
@@ -41,7 +42,7 @@ public record FaultTable(List<Injected> injections) {
 
         /** A fault that outlasts the time limit ends with the last request, whose time the nemesis does not choose. */
         private double end() {
-            String limit = Axes.value(cell, "time-limit");
+            String limit = Axes.value(cell, TestOption.TIME_LIMIT.label());
             return Axes.isNumber(limit) ? Math.min(impact.to(), Double.parseDouble(limit)) : impact.to();
         }
 

@@ -41,7 +41,6 @@ public record Page(
         List<Answer> answers,
         FaultTable faults,
         String effects,
-        boolean isTuning,
         @Nullable NodeTable nodes) {
     private static final int MAX_CARDS = 60;
 
@@ -56,7 +55,6 @@ public record Page(
                 Answer.of(variation),
                 variation.isClass() ? new FaultTable(List.of()) : FaultTable.of(run),
                 CaseSummary.isMatrix(variation) && !isTuning ? EffectTable.csv(run) : "",
-                isTuning,
                 NodeTable.of(variation).orElse(null));
     }
 
@@ -129,7 +127,7 @@ public record Page(
     }
 
     public List<PublishedComparison> comparisons() {
-        return !variation.isClass() && !isTuning ? PublishedComparison.of(run()) : List.of();
+        return !variation.isClass() && TunedRun.of(run()).isEmpty() ? PublishedComparison.of(run()) : List.of();
     }
 
     /** The tests without repeats that no answer covers. For many, their table is easier to read. */

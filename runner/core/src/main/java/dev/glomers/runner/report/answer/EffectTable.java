@@ -3,6 +3,7 @@ package dev.glomers.runner.report.answer;
 import static java.util.Comparator.comparing;
 import static java.util.stream.Collectors.joining;
 
+import dev.glomers.bench.plan.TestOption;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CsvText;
@@ -83,7 +84,7 @@ public final class EffectTable {
                 .filter(it -> !axis.contains(it))
                 .toList();
         List<String> faults = others.stream()
-                .filter(it -> it.equals(Axes.NEMESIS) || it.equals("stall"))
+                .filter(it -> it.equals(Axes.NEMESIS) || it.equals(TestOption.STALL.label()))
                 .toList();
         List<Effect> effects = new ArrayList<>();
         for (List<CellRecord> alike : Axes.split(cells, faults)) {

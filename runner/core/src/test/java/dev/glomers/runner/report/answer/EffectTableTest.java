@@ -65,7 +65,7 @@ final class EffectTableTest {
                 alarms += row.get("evidence").equals("none") ? 0 : 1;
             }
         }
-        assertTrue(rows > 0 && alarms <= 0.05 * rows, alarms + " of " + rows);
+        assertTrue(rows > 0 && alarms <= 0.015 * rows, alarms + " of " + rows);
     }
 
     @Test
@@ -112,7 +112,7 @@ final class EffectTableTest {
                     : 0;
         }
         assertTrue(found >= 0.95 * TRIALS, "found in " + found + " of " + TRIALS);
-        assertTrue(covered >= 0.95 * TRIALS, "covered in " + covered + " of " + TRIALS);
+        assertTrue(covered >= 0.97 * TRIALS, "covered in " + covered + " of " + TRIALS);
     }
 
     @Test
