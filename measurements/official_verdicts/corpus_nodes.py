@@ -45,8 +45,6 @@ class Node:
     description: str
     # What an engine must say if it passes the node in spite of its mistake: a kind of warning, or "races-not-tested".
     named_by: str | None
-    # The seeds that each engine gets.
-    repeats: int
 
     @property
     def set_name(self) -> str:
@@ -79,8 +77,7 @@ def read_corpus() -> list[Node]:
             comment = FIRST_COMMENT.match(source.read_text())
             if not comment:
                 raise CannotRun(f"The first comment of {source} must begin with 'Mistake: ' or 'Oddity: '.")
-            nodes.append(Node(source, entry["workload"], entry["options"], comment[1] == "Oddity", comment[2], entry.get("named-by"),
-                              entry.get("repeats", 1)))
+            nodes.append(Node(source, entry["workload"], entry["options"], comment[1] == "Oddity", comment[2], entry.get("named-by")))
     return nodes
 
 

@@ -40,8 +40,6 @@ class Outcome:
     reason: str = ""
     # The kinds of an engine's warnings, and RACES_NOT_TESTED.
     notices: tuple[str, ...] = ()
-    # How many of the repeats of an engine have failed. The verdict is that of the first of them.
-    failures: int = 0
 
 
 class Runner:
@@ -80,19 +78,18 @@ class Runner:
     def run_engine(self, node: Node, executable: Path, engine: str) -> Outcome:
         directory = emptied(self.work / "runs" / node.name / engine)
         experiment = {"question": "Does the node pass?", "workload": node.workload, "node": {"command": [str(executable)]},
-                      "options": node.options, "repeats": node.repeats}
+                      "options": node.options}
         (directory / "corpus.yaml").write_text(json.dumps(experiment, indent=2) + "\n")
         code = self.execute(directory, [str(self.glomers), "run", "corpus.yaml", *ENGINE_FLAGS[engine], "--seed", str(self.seed),
                                         "--no-shrink", "--results", "results"])
         tables = directory.glob("results/corpus/[0-9]*/cells.csv")
-        tests = [(row["status"], row["grade"]) for table in tables for row in csv.DictReader(table.read_text().splitlines(keepends=True))]
-        failed = [test for test in tests if test != (VALID, "met")]
-        if tests and not failed and code == GLOMERS_PASSED:
-            outcome = Outcome(VALID, notices=notices_in(directory))
-        elif failed and all(status in FAILING_STATUSES and grade == "missed" for status, grade in failed) and code in GLOMERS_FAILED:
-            outcome = Outcome(failed[0][0], notices=notices_in(directory), failures=len(failed))
-        else:
-            outcome = self.error(directory, code)
+        match [(row["status"], row["grade"]) for table in tables for row in csv.DictReader(table.read_text().splitlines(keepends=True))]:
+            case [("valid", "met")] if code == GLOMERS_PASSED:
+                outcome = Outcome(VALID, notices=notices_in(directory))
+            case [(status, "missed")] if status in FAILING_STATUSES and code in GLOMERS_FAILED:
+                outcome = Outcome(status, notices=notices_in(directory))
+            case _:
+                outcome = self.error(directory, code)
         return recorded(node, directory, code, outcome)
 
     def error(self, directory: Path, code: int | None) -> Outcome:

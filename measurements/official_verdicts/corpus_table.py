@@ -78,8 +78,6 @@ def verdict_cell(row: Row, engine: str) -> str:
     verdict, notice = row.engines[engine].verdict, row.notice(engine)
     if row.disagrees_silently(engine) or row.is_accused(engine):
         return f"**{verdict}**"
-    if 0 < row.engines[engine].failures < row.node.repeats:
-        return f"{verdict} with {row.engines[engine].failures} of {row.node.repeats} seeds"
     return f"{verdict} (`{notice}`)" if notice else verdict
 
 
@@ -97,8 +95,7 @@ def page(rows: list[Row], engines: list[str], version: str, seed: int) -> str:
         return textwrap.fill(" ".join(text.split()), 120, break_on_hyphens=False)
 
     engine_method = f"""Each engine ran one test of each node, with {version}, `--seed {seed} --no-shrink`, and otherwise the
-        defaults of an experiment, which include no search for races. A node whose mistake only some seeds
-        show gets several.""" if engines else ""
+        defaults of an experiment, which include no search for races.""" if engines else ""
     return "\n\n".join([
         "# Official verdicts",
         prose("""A solver's ground truth is plain `maelstrom test`, on the real clock and without the patch of Glomers. This page

@@ -74,6 +74,9 @@ public final class Network {
     /** When the hop of each sender's latest message ends. */
     private final Map<String, Long> hopEndsNanos = new LinkedHashMap<>();
 
+    /** When each server's latest message to another one is put into an inbox. */
+    private final Map<String, Long> queuedNanos = new LinkedHashMap<>();
+
     /** When a partition last dropped a message. */
     private long lastDropNanos = Long.MIN_VALUE;
 
@@ -283,8 +286,24 @@ public final class Network {
             packet.setId(nextMessageId++);
         }
         for (long delay : transmit(packet, true)) {
-            inbox.put(packet, now + delay);
+            putAfterHop(inbox, packet, now + delay);
         }
+    }
+
+    /**
+     * A message between servers reaches Maelstrom's queue only at the end of its hop, so another sender's message can overtake it
+     * until then. A scenario has only the whole delay, so the hop is taken to be its fraction of a millisecond.
+     */
+    private void putAfterHop(Inbox inbox, Packet packet, long dueNanos) {
+        if (packet.involvesClient() || overtakes() || !isAtLeast(FaultModel.V6)) {
+            inbox.put(packet, dueNanos);
+            return;
+        }
+        long now = loop.nowNanos();
+        long inTurnNanos = queuedNanos.merge(packet.src(), now + (dueNanos - now) % NANOS_PER_MILLI, Math::max);
+        // Nodes go on by themselves for the least latency, so all of it must remain.
+        long hopEndNanos = Math.min(inTurnNanos, dueNanos - sleepNanos(latency.leastMillis()));
+        loop.schedule(Math.max(0, hopEndNanos - now), () -> inbox.put(packet, dueNanos));
     }
 
     /**

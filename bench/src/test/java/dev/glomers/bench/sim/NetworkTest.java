@@ -56,7 +56,7 @@ class NetworkTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"V5, true", "V4, false"})
+    @CsvSource({"V6, true", "V5, true", "V4, false"})
     void atEqualLatenciesTheMessagesOfOneSenderKeepTheirOrder(FaultModel model, boolean isInOrder) throws Exception {
         Latency latency = new Latency(Latency.Distribution.CONSTANT, 0);
         Network piped = new Network(
@@ -66,14 +66,40 @@ class NetworkTest {
         List<Packet> received = new ArrayList<>();
         piped.attach("n0", received::add);
         piped.attach("n1", packet -> {});
-        for (int i = 0; i < 20; i++) {
-            sent.add(packet("n1", "n0", "{}"));
-            piped.send(sent.get(i));
+        // So many that some hops take more than a millisecond.
+        for (int i = 0; i < 20_000; i++) {
+            Packet packet = packet("n1", "n0", "{}");
+            sent.add(packet);
+            loop.schedule(i * MILLI / 10, () -> assertDoesNotThrow(() -> piped.send(packet)));
         }
-        runUntil(10);
+        runUntil(2_100);
 
-        assertEquals(20, received.size());
+        assertEquals(sent.size(), received.size());
         assertEquals(isInOrder, sent.equals(received));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"V6, lin-kv, 40, 60", "V6, n2, 40, 60", "V5, lin-kv, 0, 0"})
+    void ofTwoMessagesThatAreSentTogetherEitherCanArriveFirst(FaultModel model, String second, int least, int most)
+            throws Exception {
+        Latency latency = new Latency(Latency.Distribution.CONSTANT, 0);
+        Network piped = new Network(
+                loop, latency, HopDelay.PIPES, DeliveryPolicy.drawn(new SplittableRandom(1)), NetworkLog.NONE);
+        piped.connections().use(model);
+        List<String> senders = new ArrayList<>();
+        piped.attach("n0", packet -> senders.add(packet.src()));
+        piped.attach("n1", packet -> {});
+        piped.attach(second, packet -> {});
+        int overtaken = 0;
+        for (int round = 1; round <= 100; round++) {
+            senders.clear();
+            piped.send(packet("n1", "n0", "{}"));
+            piped.send(packet(second, "n0", "{}"));
+            runUntil(10L * round);
+            overtaken += senders.equals(List.of(second, "n1")) ? 1 : 0;
+        }
+
+        assertTrue(least <= overtaken && overtaken <= most, overtaken + " of 100");
     }
 
     @Test
