@@ -303,7 +303,11 @@ public final class Network {
         long inTurnNanos = queuedNanos.merge(packet.src(), now + (dueNanos - now) % NANOS_PER_MILLI, Math::max);
         // Nodes go on by themselves for the least latency, so all of it must remain.
         long hopEndNanos = Math.min(inTurnNanos, dueNanos - sleepNanos(latency.leastMillis()));
-        loop.schedule(Math.max(0, hopEndNanos - now), () -> inbox.put(packet, dueNanos));
+        if (hopEndNanos > now) {
+            loop.schedule(hopEndNanos - now, () -> inbox.put(packet, dueNanos));
+        } else {
+            inbox.put(packet, dueNanos);
+        }
     }
 
     /**
