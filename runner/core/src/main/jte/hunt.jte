@@ -162,18 +162,6 @@ $unsafe{growth.chart().html()}
 <p class="quiet">${growth.caption()}</p>
 </section>
 @endif
-@if(page.space() != null)
-<section id="space">
-<h2>Conditions of the tests</h2>
-@if(!page.hint().isEmpty())
-<p>${page.hint()}</p>
-@endif
-<div class="chart">
-$unsafe{page.space().html()}
-</div>
-<p class="quiet">Each bar counts tests, and its mark shows how many of them failed. Conditions that were the same in all tests are not shown.</p>
-</section>
-@endif
 <section id="provenance">
 <h2>Provenance</h2>
 <dl class="facts">

@@ -3,7 +3,6 @@
 @import dev.glomers.runner.report.format.CheckedExpectation
 @import dev.glomers.runner.report.NodePage
 @import dev.glomers.runner.report.command.FailureHints
-@import dev.glomers.runner.report.NodePage.NodeRank
 @import dev.glomers.runner.archive.RunManifest
 @import dev.glomers.runner.support.statistics.PassRate
 @import dev.glomers.runner.archive.EngineNames
@@ -51,19 +50,8 @@
 @for(NodePage.Limit limit : part.limits())
 !{CheckedExpectation held = limit.held();}
 <li class="${held.met() ? "met" : "missed"}"><b>${held.met() ? "✓" : "✗"}</b> <span>${held.metric()} ${held.expected()}</span> <span class="found">${held.foundInWords()}</span>
-@if(limit.standing() != null)
-!{NodeRank standing = limit.standing();}
-<div class="standing">
-<svg viewBox="0 0 ${NodeRank.WIDTH} 20" width="${NodeRank.WIDTH}" height="20" role="img" aria-label="${standing.words()}">
-<path class="axis" d="M0 10H${NodeRank.WIDTH}"/>
-@for(String other : standing.others())
-<circle class="other" cx="${other}" cy="10" r="3.5"/>
-@endfor
-<path class="limit" d="M${standing.limit()} 1V19"/>
-<circle class="own" cx="${standing.own()}" cy="10" r="5.5"/>
-</svg>
-<span class="quiet">${standing.words()}</span>
-</div>
+@if(!limit.rank().isEmpty())
+<div class="standing quiet">${limit.rank()}</div>
 @endif
 </li>
 @endfor

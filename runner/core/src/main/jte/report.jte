@@ -10,7 +10,6 @@
 @import dev.glomers.runner.report.RunConclusion.MissedExpectation
 @import dev.glomers.runner.report.Page
 @import dev.glomers.runner.report.RunWarnings
-@import dev.glomers.runner.report.FaultTable
 @import dev.glomers.runner.archive.CellRecord
 @import dev.glomers.runner.archive.RunClock
 @import dev.glomers.runner.archive.RunManifest
@@ -33,8 +32,8 @@ $unsafe{Chart.shapes()}
 <nav aria-label="parts of the report"><a href="#cells">All tests</a> <a href="../../index.html#of-${manifest.experiment()}">History</a> <a href="cells.csv">cells.csv</a>@if(!page.effects().isEmpty()) <a href="effects.csv">effects.csv</a>@endif</nav>
 </div>
 <p class="setup quiet">${page.setup()}</p>
-@if(!page.faults().caveat().isEmpty())
-<p class="remark">${page.faults().caveat()}</p>
+@if(!page.faultCaveat().isEmpty())
+<p class="remark">${page.faultCaveat()}</p>
 @endif
 @for(String sentence : page.answer().sentences())
 <p class="remark">${sentence}</p>
@@ -87,14 +86,6 @@ $unsafe{Chart.shapes()}
 
 @if(!page.answers().isEmpty())
 @template.comparison(page = page)
-@endif
-
-!{var outages = page.faults().outages();}
-@if(!outages.rows().isEmpty())
-<details class="part" id="faults">
-<summary>${FaultTable.HEADING}</summary>
-@template.answerTable(table = outages, metric = Metric.DOWNTIME, addresses = page.addresses())
-</details>
 @endif
 
 @if(page.nodes() != null)

@@ -6,7 +6,6 @@
 @import dev.glomers.runner.report.answer.Answer
 @import dev.glomers.runner.report.answer.Finding
 @import dev.glomers.runner.report.FailedTests
-@import dev.glomers.runner.report.FaultTable
 @import dev.glomers.runner.report.RunConclusion
 @import dev.glomers.runner.report.format.Markdown
 @import dev.glomers.runner.report.RunWarnings
@@ -25,7 +24,7 @@
 
 **${page.answer().mark().sign()} ${page.answer().headline()}**@for(String sentence : page.answer().sentences()) ${sentence}@endfor
 
-${(page.setup() + ". " + page.faults().caveat()).strip()}
+${(page.setup() + ". " + page.faultCaveat()).strip()}
 
 @for(FailedTests failed : page.answer().firstFailures())
 ${failed.mark().sign()} **${failed.label()}**: ${failed.words()}
@@ -81,13 +80,6 @@ $unsafe{Markdown.prose(String.join(" ", finding.notes()))}
 @endif
 @endfor
 @endfor
-!{var outages = page.faults().outages();}
-@if(!outages.rows().isEmpty())
-## ${FaultTable.HEADING}
-
-@template.table(table = outages)
-
-@endif
 @if(page.nodes() != null)
 ## Nodes
 

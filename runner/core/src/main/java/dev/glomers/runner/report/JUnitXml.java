@@ -23,29 +23,35 @@ import java.util.List;
  *
  * @see <a href="https://github.com/testmoapp/junitxml">the elements and attributes that tools read</a>
  */
-record JUnitXml(Run run, Markup xml) {
+public record JUnitXml(Run run, Markup xml) {
 
     static String of(Run run) {
         return new JUnitXml(run, new Markup()).write();
+    }
+
+    /** The numbers of the tests of a suite, and of those that have not passed. */
+    public record Counts(long tests, long failures, long errors, long skipped) {}
+
+    /** A whole file with one suite, which has these test cases. */
+    public static String suite(RunManifest run, Counts counts, Duration spent, Markup cases) {
+        Markup attributes = new Markup()
+                .add(" tests=\"$\" failures=\"$\" errors=\"$\"", counts.tests(), counts.failures(), counts.errors())
+                .add(" skipped=\"$\" time=\"$\"", counts.skipped(), seconds(spent));
+        return new Markup()
+                .raw("<?xml version=\"1.0\" encoding=\"UTF-8\"?>")
+                .add("<testsuites$>\n<testsuite name=\"$\"$", attributes, run.experiment(), attributes)
+                .add(" timestamp=\"$\">\n<properties>", run.start())
+                .add("<property name=\"question\" value=\"$\"/>", run.question())
+                .add("<property name=\"engine\" value=\"$\"/>", run.engine())
+                .add("<property name=\"harness\" value=\"$\"/></properties>\n", run.harness())
+                .add("$</testsuite>\n</testsuites>\n", cases)
+                .toString();
     }
 
     private String write() {
         RunManifest manifest = run.manifest();
         Duration spent = run.cells().stream().map(CellRecord::duration).reduce(Duration.ZERO, Duration::plus);
         List<ProgramFate> broken = ProgramFates.of(run).brokenWithoutTest();
-        Markup counts = new Markup()
-                .add(
-                        " tests=\"$\" failures=\"$\"",
-                        run.cells().size() + broken.size(),
-                        count("failure") + broken.size())
-                .add(" errors=\"$\" skipped=\"$\"", count("error"), count("skipped"))
-                .add(" time=\"$\"", seconds(spent));
-        xml.raw("<?xml version=\"1.0\" encoding=\"UTF-8\"?>")
-                .add("<testsuites$>\n<testsuite name=\"$\"$", counts, manifest.experiment(), counts)
-                .add(" timestamp=\"$\">\n<properties>", manifest.start())
-                .add("<property name=\"question\" value=\"$\"/>", manifest.question())
-                .add("<property name=\"engine\" value=\"$\"/>", manifest.engine())
-                .add("<property name=\"harness\" value=\"$\"/></properties>\n", manifest.harness());
         run.cells().forEach(this::add);
         for (ProgramFate program : broken) {
             xml.add("<testcase classname=\"$\" name=\"$\" time=\"0\">", manifest.experiment(), program.title())
@@ -53,7 +59,9 @@ record JUnitXml(Run run, Markup xml) {
                             "<failure type=\"broken\" message=\"broken program\">$</failure></testcase>\n",
                             program.evidence());
         }
-        return xml.raw("</testsuite>\n</testsuites>\n").toString();
+        int tests = run.cells().size() + broken.size();
+        Counts counts = new Counts(tests, count("failure") + broken.size(), count("error"), count("skipped"));
+        return suite(manifest, counts, spent, xml);
     }
 
     private long count(String result) {

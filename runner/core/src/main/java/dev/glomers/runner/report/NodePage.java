@@ -1,6 +1,5 @@
 package dev.glomers.runner.report;
 
-import dev.glomers.checkers.drawing.Scale;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.AtomicFile;
@@ -25,7 +24,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** {@code nodes/<name>.html}, a page for the author of each node. It has no links, and does not name other nodes. */
 public record NodePage(Run run, NodeTable.Row row, List<Part> parts) {
@@ -115,14 +113,25 @@ public record NodePage(Run run, NodeTable.Row row, List<Part> parts) {
     private static Limit limit(
             CellRecord cell, CellRecord.ExpectationResult expectation, NodeTable table, NodeTable.Row row, int column) {
         Optional<Bound> limit = Bound.of(expectation).filter(bound -> bound.value() > 0);
-        Optional<NodeRank> rank = limit.flatMap(bound -> {
+        Optional<String> rank = limit.flatMap(bound -> {
             List<Double> others = table.rows().stream()
                     .filter(other -> !other.node().equals(row.node()))
                     .flatMap(other -> other.slots().get(column).figure(bound.metric()).stream())
                     .toList();
-            return row.slots().get(column).figure(bound.metric()).flatMap(own -> NodeRank.of(bound, own, others));
+            return row.slots()
+                    .get(column)
+                    .figure(bound.metric())
+                    .filter(any -> !others.isEmpty())
+                    .map(own -> rank(bound.metric(), own, others));
         });
-        return new Limit(CheckedExpectation.of(cell, expectation), rank.orElse(null));
+        return new Limit(CheckedExpectation.of(cell, expectation), rank.orElse(""));
+    }
+
+    private static String rank(Metric metric, double own, List<Double> others) {
+        long worse = others.stream()
+                .filter(other -> metric.lessIsBetter() ? other > own : other < own)
+                .count();
+        return "Better than %s of %s.".formatted(UnitFormat.count(worse), Plural.of(others.size(), "other"));
     }
 
     /** How many challenges the node passed, in a sentence or two. */
@@ -161,36 +170,6 @@ public record NodePage(Run run, NodeTable.Row row, List<Part> parts) {
         }
     }
 
-    /** A limit on a measurement, and how this compares with those of other nodes, if there are any. */
-    public record Limit(CheckedExpectation held, @Nullable NodeRank standing) {}
-
-    /** A strip with a mark for the measurement of each node, in pixels. The other nodes stay anonymous. */
-    public record NodeRank(String words, List<String> others, String own, String limit) {
-        /** The width of the strip in pixels, including a margin for marks at both ends. */
-        public static final int WIDTH = 260;
-
-        private static final int MARGIN = 6;
-
-        static Optional<NodeRank> of(Bound limit, double own, List<Double> others) {
-            if (others.isEmpty()) {
-                return Optional.empty();
-            }
-            Metric metric = limit.metric();
-            List<Double> all = new ArrayList<>(others);
-            all.addAll(List.of(own, limit.value()));
-            Scale scale = Scale.over(all, metric.unit() == Metric.Unit.MILLIS);
-            long worse = others.stream()
-                    .filter(other -> metric.lessIsBetter() ? other > own : other < own)
-                    .count();
-            String words =
-                    "Better than %s of %s.".formatted(UnitFormat.count(worse), Plural.of(others.size(), "other"));
-            List<String> locations =
-                    others.stream().sorted().map(other -> at(scale, other)).toList();
-            return Optional.of(new NodeRank(words, locations, at(scale, own), at(scale, limit.value())));
-        }
-
-        private static String at(Scale scale, double measurement) {
-            return String.format(Locale.ROOT, "%.1f", MARGIN + scale.coordinate(measurement) * (WIDTH - 2 * MARGIN));
-        }
-    }
+    /** @param rank how the measurement compares with those of the other nodes, which stay anonymous; may be empty */
+    public record Limit(CheckedExpectation held, String rank) {}
 }

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * {@code report.html}, which needs neither a network nor the run's directory. Parts that a run does not have are null.
  *
  * @param answers the first one leads the page
+ * @param faultCaveat empty unless the faults limit the answers
  * @param effects the text of {@code effects.csv}; empty if the run has none
  */
 public record Page(
@@ -39,7 +40,7 @@ public record Page(
         RunConclusion answer,
         String setup,
         List<Answer> answers,
-        FaultTable faults,
+        String faultCaveat,
         String effects,
         @Nullable NodeTable nodes) {
     private static final int MAX_CARDS = 60;
@@ -53,7 +54,7 @@ public record Page(
                 RunConclusion.of(variation),
                 new Setup(variation).ofRun(),
                 Answer.of(variation),
-                variation.isClass() ? new FaultTable(List.of()) : FaultTable.of(run),
+                variation.isClass() ? "" : FaultSchedules.of(run).caveat(),
                 CaseSummary.isMatrix(variation) && !isTuning ? EffectTable.csv(run) : "",
                 NodeTable.of(variation).orElse(null));
     }

@@ -2,7 +2,6 @@ package dev.glomers.runner.report.hunt;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.checkers.Obligation;
@@ -29,7 +28,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -51,25 +49,6 @@ final class HuntReportTest {
                 Archive.open(folder),
                 manifest,
                 List.of(SampleHunts.test("a", 1, ""), SampleHunts.test("a", 2, failure)));
-    }
-
-    @Test
-    void conditionsWithManyValuesAreShownInRangesWithWhereMostPlaysFail() throws IOException {
-        Path hunt = SampleHunts.swarm(Archive.open(folder), SampleCells.START);
-        String page = page(hunt);
-        assertTrue(page.contains("Tests fail most often where nemesis is kill"), page);
-        assertFalse(page.contains(">others<"), "numbers are put together in ranges");
-        String picture = Objects.requireNonNull(
-                        Coverage.of(HuntRecord.read(hunt)).chart())
-                .file();
-        assertTrue(picture.contains(">nemesis-interval<") && picture.contains(" – "), picture);
-    }
-
-    @Test
-    void ofASingleAxisTheRatesSayAllThatWasTried() throws IOException {
-        Path hunt = hunt(SampleCells.START, "lost");
-        assertFalse(page(hunt).contains("What was tried"));
-        assertNull(Coverage.of(HuntRecord.read(hunt)).chart());
     }
 
     @Test

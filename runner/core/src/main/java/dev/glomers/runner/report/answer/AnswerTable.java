@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * The table of a finding, of outages or of a history. Its texts have no control characters.
+ * The table of a finding or of a history. Its texts have no control characters.
  *
  * @param headings usually metrics with their units, the most important one first
  * @param subheadings the columns below each heading, such as faults; one empty text if each heading is one column

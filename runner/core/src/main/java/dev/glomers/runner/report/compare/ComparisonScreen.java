@@ -11,12 +11,6 @@ import java.util.List;
 public record ComparisonScreen(ComparisonReport report, int width) {
     /** The command may add a line with the path of its output. */
     private static final int MAX_LINES = 24;
-    /** The picture gives way, rather than leave fewer rows than these. */
-    private static final int FEWEST_ROWS = 3;
-
-    private static final int PICTURE_WIDTH = 76;
-    private static final int STEPS_TO_DOUBLE = 12;
-    private static final String AXIS = "≤ 0.5 ×     1       ≥ 2 ×";
 
     /** As much as fits on one screen. */
     public List<String> brief() {
@@ -41,10 +35,6 @@ public record ComparisonScreen(ComparisonReport report, int width) {
             add(lines, "", conclusion.headline());
             conclusion.findings().stream().limit(limit).forEach(finding -> add(lines, "  ", finding));
             endParagraph(lines);
-            if (limit >= FEWEST_ROWS && width >= PICTURE_WIDTH) {
-                lines.addAll(picture(Scatter.leading(run)));
-                endParagraph(lines);
-            }
             List<Difference> rows = isVerbose ? Difference.all(run) : run.differences();
             addRows(lines, run, rows.stream().limit(limit).toList(), isVerbose);
             int hidden = Math.max(0, rows.size() - limit)
@@ -62,25 +52,6 @@ public record ComparisonScreen(ComparisonReport report, int width) {
             }
         }
         return lines;
-    }
-
-    /** Rows of characters are too coarse for two axes, so this shows only how far each dot is from the diagonal. */
-    private static List<String> picture(List<Scatter> scatters) {
-        TextTable<Scatter> table = new TextTable<>(
-                TextTable.text("", it -> it.metric().label()),
-                TextTable.text(AXIS, ComparisonScreen::strip),
-                TextTable.text("configurations", Scatter::count));
-        return scatters.stream().anyMatch(it -> it.dots().size() > 1) ? table.lines(scatters) : List.of();
-    }
-
-    private static String strip(Scatter scatter) {
-        char[] strip = (" ".repeat(STEPS_TO_DOUBLE) + "|" + " ".repeat(STEPS_TO_DOUBLE)).toCharArray();
-        for (JudgedMetric dot : scatter.dots()) {
-            double doublings = StrictMath.log(dot.change().ratio()) / StrictMath.log(2);
-            int index = (int) Math.round(STEPS_TO_DOUBLE * (1 + Math.max(-1, Math.min(1, doublings))));
-            strip[index] = strip[index] == ' ' || strip[index] == '|' ? '•' : '●';
-        }
-        return new String(strip);
     }
 
     private void addRows(List<String> lines, RunComparison run, List<Difference> rows, boolean hasRemarks) {

@@ -67,7 +67,7 @@ record Scatter(RunComparison run, Metric metric, List<JudgedMetric> dots) {
     }
 
     /** {@code 1 of 66 over 25 % apart}. */
-    String count() {
+    private String count() {
         long outside = dots.stream().filter(run::isOutsideBand).count();
         return "%s of %s over %s apart"
                 .formatted(outside, dots.size(), Numbers.percent(run.criteria().band(metric) - 1));

@@ -5,7 +5,8 @@ import dev.glomers.runner.archive.HuntFailure;
 import dev.glomers.runner.archive.HuntItem;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.RunManifest;
-import java.math.BigDecimal;
+import dev.glomers.runner.report.JUnitXml;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -27,12 +28,8 @@ public final class HuntJUnitXml {
         long notPassed = items.stream()
                 .filter(item -> item.status() != HuntItem.Status.PASSED)
                 .count();
-        Markup counts = new Markup()
-                .add(" tests=\"$\" failures=\"$\" errors=\"$\"", items.size(), failures, gaps.size())
-                .add(
-                        " skipped=\"$\" time=\"$\"",
-                        notPassed - failures - gaps.size(),
-                        BigDecimal.valueOf(hunt.spentMs(), 3).toPlainString());
+        JUnitXml.Counts counts =
+                new JUnitXml.Counts(items.size(), failures, gaps.size(), notPassed - failures - gaps.size());
         Markup cases = new Markup();
         for (HuntItem item : items) {
             cases.add(
@@ -48,15 +45,7 @@ public final class HuntJUnitXml {
         checklist.edit().ifPresent(edit -> remarks.add(edit.why() + "\n" + edit.line()));
         remarks.addAll(checklist.withoutEvidence());
         cases.add("<system-out>$</system-out>\n", String.join("\n", remarks));
-        return new Markup()
-                .raw("<?xml version=\"1.0\" encoding=\"UTF-8\"?>")
-                .add("<testsuites$>\n<testsuite name=\"$\"$", counts, run.experiment(), counts)
-                .add(" timestamp=\"$\">\n<properties>", run.start())
-                .add("<property name=\"question\" value=\"$\"/>", run.question())
-                .add("<property name=\"engine\" value=\"$\"/>", run.engine())
-                .add("<property name=\"harness\" value=\"$\"/></properties>\n", run.harness())
-                .add("$</testsuite>\n</testsuites>\n", cases)
-                .toString();
+        return JUnitXml.suite(run, counts, Duration.ofMillis(hunt.spentMs()), cases);
     }
 
     private static Markup result(HuntRecord hunt, HuntItem item, boolean isGap) {

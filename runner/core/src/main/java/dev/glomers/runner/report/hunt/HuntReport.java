@@ -30,15 +30,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@code report.html} and {@code report.md} of a hunt, made from its files in the archive. Parts are null without an
- * earlier hunt, a test, conditions that varied, or recorded behaviours and injections.
+ * earlier hunt, a test, or recorded behaviours and injections.
  */
 public record HuntReport(
         HuntRecord hunt,
         @Nullable HuntNews news,
         List<ReportedFailure> finds,
         @Nullable Figure rates,
-        String hint,
-        @Nullable Chart space,
         @Nullable BehaviourCurve behaviours,
         @Nullable InjectionSummary injections) {
 
@@ -47,7 +45,6 @@ public record HuntReport(
             new Chart.Entry(MarkStyle.ofSeries(0, false), "no test failed"));
 
     private static HuntReport of(HuntRecord hunt, @Nullable HuntNews news) {
-        Coverage coverage = Coverage.of(hunt);
         return new HuntReport(
                 hunt,
                 news,
@@ -55,8 +52,6 @@ public record HuntReport(
                         .map(find -> new ReportedFailure(hunt, find))
                         .toList(),
                 rates(hunt),
-                coverage.hint(),
-                coverage.chart(),
                 BehaviourCurve.of(hunt).orElse(null),
                 InjectionSummary.of(hunt).orElse(null));
     }

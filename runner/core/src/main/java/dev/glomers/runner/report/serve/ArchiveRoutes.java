@@ -108,9 +108,7 @@ record ArchiveRoutes(Archive archive, ServedFiles servedFiles) {
         String name = String.valueOf(file.getFileName());
         String type = TYPES.get(extension(name));
         if (type == null && request.isOfReader() && TextLines.isText(file)) {
-            return RecordedOp.areIn(name)
-                    ? PageFrame.page("history.jte", HistoryPage.of(file, PageFrame.of(names), request))
-                    : PageFrame.page("lines.jte", LinesPage.of(file, PageFrame.of(names), request));
+            return PageFrame.page("lines.jte", LinesPage.of(file, PageFrame.of(names), request));
         }
         boolean isText = !name.endsWith(".gz") && TextLines.isText(file);
         return Response.file(

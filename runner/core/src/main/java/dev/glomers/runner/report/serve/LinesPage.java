@@ -24,7 +24,7 @@ public record LinesPage(PageFrame frame, String find, Pager<Line> pager) {
     static LinesPage of(Path file, PageFrame frame, Request request) throws IOException {
         String find = request.parameter("find");
         String needle = find.toLowerCase(Locale.ROOT);
-        Pager<Line> pager = new Pager<>(request, List.of("find"), SIZE);
+        Pager<Line> pager = new Pager<>(request.number(Pager.FROM), find, SIZE);
         try (CutLines lines = TextLines.lines(file)) {
             while (lines.next()) {
                 if (needle.isEmpty() || lines.text().toLowerCase(Locale.ROOT).contains(needle)) {

@@ -3,10 +3,7 @@ package dev.glomers.runner.report.serve;
 import dev.glomers.runner.archive.DirectoryName;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Selects a page from a long sequence of items with increasing numbers. Its links are empty if there is no such page.
@@ -18,7 +15,7 @@ public final class Pager<T> {
     private static final long NONE = -1;
 
     private final long from;
-    private final Map<String, String> filter = new TreeMap<>();
+    private final String find;
     private final List<T> items = new ArrayList<>();
     /** The numbers of the last items, as many as a page has, in a ring buffer. */
     private final long[] recent;
@@ -27,10 +24,10 @@ public final class Pager<T> {
     private long previous = NONE;
     private long next = NONE;
 
-    /** All pages have the parameters of the filter, and at most so many items. */
-    Pager(Request request, List<String> filter, int size) {
-        this.from = request.number(FROM);
-        filter.forEach(name -> this.filter.put(name, request.parameter(name)));
+    /** All pages search for the same text, and have at most so many items. */
+    Pager(long from, String find, int size) {
+        this.from = from;
+        this.find = find;
         this.recent = new long[size];
     }
 
@@ -59,7 +56,7 @@ public final class Pager<T> {
     }
 
     public String first() {
-        return previous == NONE ? "" : address(Map.of());
+        return previous == NONE ? "" : address(0);
     }
 
     public String previous() {
@@ -75,16 +72,7 @@ public final class Pager<T> {
     }
 
     private String address(long number) {
-        return number == NONE ? "" : address(Map.of(FROM, Long.toString(number)));
-    }
-
-    private String address(Map<String, String> link) {
-        Map<String, String> parameters = new TreeMap<>(filter);
-        parameters.putAll(link);
-        return parameters.entrySet().stream()
-                .filter(parameter -> !parameter.getValue().isEmpty())
-                .map(parameter ->
-                        DirectoryName.encoded(parameter.getKey()) + "=" + DirectoryName.encoded(parameter.getValue()))
-                .collect(Collectors.joining("&", "?", ""));
+        String search = find.isEmpty() ? "" : "find=" + DirectoryName.encoded(find) + "&";
+        return number == NONE ? "" : "?" + search + FROM + "=" + number;
     }
 }

@@ -24,7 +24,7 @@ final class TextLines {
     private TextLines() {}
 
     /** The unpacked content. The caller closes it. */
-    static InputStream open(Path file) throws IOException {
+    private static InputStream open(Path file) throws IOException {
         return StoreFile.unpacked(Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS));
     }
 

@@ -34,7 +34,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 final class ArchiveServerIT {
-    private static final Pattern ROW = Pattern.compile("<tr id=\"op(\\d+)\"");
     private static final Pattern LINE = Pattern.compile("<li id=\"L(\\d+)\"");
 
     @TempDir
@@ -228,47 +227,14 @@ final class ArchiveServerIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"history.edn", "history.edn.gz"})
-    void aHistoryIsShownInPiecesAndByProcessFunctionAndType(String name) throws IOException {
-        writeHistory("trial/" + name, ops(2_000));
+    void aHistoryIsSearchedLikeALog(String name) throws IOException {
+        writeHistory("trial/" + name, ops(8_000));
 
-        Asked piece = read("/trial/" + name + "?from=1000");
-        Asked reads = read("/trial/" + name + "?process=1&f=read&type=ok&from=1000");
+        Asked reads = read("/trial/" + name + "?find=%3Aok%2C+%3Aprocess+1&from=1000");
 
-        assertEquals(200, numbers(ROW, piece).size());
-        assertEquals("1000", numbers(ROW, piece).get(0));
-        assertTrue(piece.body().contains("2,000 ops; these are from 1000 to 1199"), piece.body());
-        assertEquals(List.of("1003", "1007", "1011"), numbers(ROW, reads).subList(0, 3));
-        assertTrue(reads.body().contains("500 ops fit"), reads.body());
-        assertTrue(reads.body().contains("<td>2 ms</td>"), reads.body());
-        assertTrue(reads.body().contains("href=\"?f=read&amp;from=1803&amp;process=1&amp;type=ok\""), reads.body());
-        assertEquals(List.of(), numbers(ROW, read("/trial/" + name + "?f=read&process=0")));
-    }
-
-    @Test
-    void aHistoryForPeopleIsShownTheSameWay() throws IOException {
-        writeHistory(
-                "trial/history.txt",
-                List.of(
-                        "0\t:invoke\t:read\tnil",
-                        ":nemesis\t:info\t:start\tnil",
-                        "0\t:fail\t:read\tnil\t[:timeout 5]"));
-
-        Asked nemesis = read("/trial/history.txt?process=nemesis");
-
-        assertEquals(List.of("1"), numbers(ROW, nemesis));
-        assertTrue(read("/trial/history.txt").body().contains("[:timeout 5]"));
-    }
-
-    @Test
-    void ofAHistoryThatIsCutOffTheBeginningIsShown() throws IOException {
-        List<String> cut = new ArrayList<>(ops(3));
-        cut.add("{:index 3, :time 4, :ty");
-        writeHistory("trial/history.edn", cut);
-
-        Asked page = read("/trial/history.edn");
-
-        assertEquals(List.of("0", "1", "2"), numbers(ROW, page));
-        assertTrue(page.body().contains("be read further: "), page.body());
+        assertEquals(List.of("1000", "1004", "1008"), numbers(LINE, reads).subList(0, 3));
+        assertTrue(reads.body().contains("2,000 lines have this"), reads.body());
+        assertTrue(reads.body().contains("href=\"?find=%3Aok%2C%20%3Aprocess%201&amp;from=5000\""), reads.body());
     }
 
     @Test

@@ -10,7 +10,6 @@ import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.PartitionShape;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.SampleCells;
-import dev.glomers.runner.archive.SampleDetails;
 import dev.glomers.runner.archive.SampleRuns;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.answer.Answer;
@@ -21,9 +20,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class FaultTableTest {
+final class FaultSchedulesTest {
     @Test
-    void casesThatVaryOnlyTheFaultShareOneFindingAndKeepTheirOutages(@TempDir Path folder) {
+    void casesThatVaryOnlyTheFaultShareOneFinding(@TempDir Path folder) {
         List<String> cases = List.of("broadcast", "echo", "g-set", "kafka");
         List<SampleCells> cells = new ArrayList<>();
         for (String name : cases) {
@@ -36,7 +35,6 @@ final class FaultTableTest {
             }
         }
         Path directory = SampleRuns.write(Archive.open(folder), "faults", "", cells, cells.size());
-        Archive.addDetail(directory, "g-set-partition", SampleDetails.valid());
         Run run = Archive.read(directory);
 
         assertEquals(
@@ -44,28 +42,21 @@ final class FaultTableTest {
                 Answer.of(Variation.of(run)).stream()
                         .map(it -> it.summary().by().name())
                         .toList());
-        assertEquals(
-                List.of("1 of 1 for 7.3 s"),
-                FaultTable.of(run).outages().rows().stream()
-                        .map(row -> row.entries().get(0).text() + " "
-                                + row.entries().get(0).remark())
-                        .toList());
     }
 
     /** A test of 15 s, in which this node is cut off from the beginning. */
-    private static FaultTable.Injected cut(int nodeCount, int repeat, double until, String node) {
+    private static FaultSchedules.Injected cut(int nodeCount, int repeat, double until, String node) {
         Map<String, String> parameters =
                 Map.of("node-count", "" + nodeCount, "time-limit", "15", "repeat", "" + repeat);
-        return new FaultTable.Injected(
-                "",
+        return new FaultSchedules.Injected(
                 SampleCells.cell("node-count=" + nodeCount + ",repeat=" + repeat)
                         .with(parameters)
                         .record(),
                 new FaultImpact("partition", 0, until, PartitionShape.ONE_NODE, List.of(node), true, 0, false));
     }
 
-    private static boolean hasOneSchedule(FaultTable.Injected... faults) {
-        return new FaultTable(List.of(faults)).caveat().contains("only one fault schedule");
+    private static boolean hasOneSchedule(FaultSchedules.Injected... faults) {
+        return new FaultSchedules(List.of(faults)).caveat().contains("only one fault schedule");
     }
 
     @Test
