@@ -64,6 +64,10 @@ public enum Tuning {
     SWEEP_OPS_PER_NODE(10),
     /** A partition that is like an earlier one outlasts the system's timeouts by as much as the first did. */
     SWEEP_STANDOFF_ONE_IN(4),
+    /** Halves come so often for each turn of another shape. Only there can the nodes on both sides support each other. */
+    SWEEP_TURNS_OF_HALVES(3),
+    /** If both sides of a partition answer, it goes on for so many writes, and then for as many reads on each side. */
+    SWEEP_OPS_OF_CONFRONTATION(3),
 
     // The first fault of an episode: weights among the faults of the test.
 

@@ -4,7 +4,10 @@ import dev.glomers.bench.nemesis.Aim;
 import dev.glomers.bench.nemesis.AimedOp;
 import dev.glomers.bench.nemesis.Tuning;
 import dev.glomers.bench.nemesis.VictimGroup;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The course of a test with one partition after another, in the order of its {@link Divisions}. No node restarts, and a
@@ -50,7 +53,31 @@ final class PartitionSweep {
         boolean isLong = drawn.isNew() || Tuning.SWEEP_STANDOFF_ONE_IN.happens(injector.random);
         return injector.begin(op)
                 .thenChoose(() -> isLong ? waits.standoff(expectsTakeover) : untilNoticed(expectsTakeover))
+                .thenChoose(() -> doBothSidesAnswer(op, cluster) ? confront(due, drawn) : Script.NOTHING)
                 .then(injector.end(op));
+    }
+
+    private boolean doBothSidesAnswer(AimedOp op, VictimGroup cluster) {
+        Set<String> answering = injector.triggers.nodesAnsweringSinceFault();
+        return !Collections.disjoint(answering, op.nodes())
+                && !Collections.disjoint(answering, Aim.without(cluster.nodes(), op.nodes()));
+    }
+
+    /**
+     * Only two sides that both answer can contradict each other, so such a division lasts longer and comes again. A write that
+     * cannot succeed blocks its client until the timeout, so only reads are sent until each side has served some.
+     */
+    private Script confront(Divisions divisions, Divisions.Drawn drawn) {
+        if (drawn.mayRepeat()) {
+            divisions.repeatLast();
+        }
+        int ops = Tuning.SWEEP_OPS_OF_CONFRONTATION.intValue();
+        Predicate<Episodes.ClientOp> isCutOff = op -> drawn.op().nodes().contains(op.node());
+        return waits.successes(ops, Episodes.ClientOp::mayWrite, pacing.intervalNanos())
+                .then(injector.load(ClientLoad.READS))
+                .then(waits.successes(ops, isCutOff, 2 * pacing.intervalNanos()))
+                .then(waits.successes(ops, isCutOff.negate(), 2 * pacing.intervalNanos()))
+                .then(injector.load(ClientLoad.USUAL));
     }
 
     /** Lasts for at least half an interval, which is about an election timeout. TCP would hide a shorter partition. */

@@ -3,12 +3,14 @@ package dev.glomers.bench.nemesis.episode;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.node.Timer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -37,6 +39,10 @@ final class Triggers {
     /** The functions of the ops that have not completed. */
     private final List<String> pending = new ArrayList<>();
 
+    /** The nodes at which an op has begun and succeeded since the last fault began. */
+    private final Set<String> answering = new TreeSet<>();
+
+    private long faultNanos;
     private List<String> interrupted = List.of();
     private long endNanos = Long.MAX_VALUE;
     private int maxRareCount = RARE_EVENTS_PER_FAULT;
@@ -79,6 +85,8 @@ final class Triggers {
     void faultBegins() {
         maxRareCount += RARE_EVENTS_PER_FAULT;
         interrupted = List.copyOf(pending);
+        faultNanos = loop.nowNanos();
+        answering.clear();
     }
 
     /** Runs a task after a delay. Unlike a wait, this keeps the {@link #node} of the last one. */
@@ -193,6 +201,10 @@ final class Triggers {
         return interrupted;
     }
 
+    Set<String> nodesAnsweringSinceFault() {
+        return Collections.unmodifiableSet(answering);
+    }
+
     void invoked(Episodes.ClientOp op) {
         pending.add(op.f());
         if (current != null && op.f().equals(current.function)) {
@@ -209,6 +221,9 @@ final class Triggers {
 
     void succeeded(Episodes.ClientOp op) {
         pending.remove(op.f());
+        if (op.invokedNanos() > faultNanos) {
+            answering.add(op.node());
+        }
         latenciesNanos.put(op.f(), Math.max(0, loop.nowNanos() - op.invokedNanos()));
         if (current != null && current.success.test(op)) {
             end(op.node());

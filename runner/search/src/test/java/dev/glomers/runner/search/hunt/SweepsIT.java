@@ -42,24 +42,41 @@ class SweepsIT {
         return Sweeps.play(FaultCensusIT.plan(FaultCensusIT.Naming.SERVICE, nodes, Fault.KILL, partition), 1);
     }
 
-    /** Four nodes have 4 single nodes, 3 halves, 12 bridges and 6 links. Seven have more than a test can try. */
-    @ParameterizedTest
-    @CsvSource({
-        "3, PARTITION, 6",
-        "4, PARTITION, 25",
-        "5, PARTITION, 40",
-        "7, PARTITION, 40",
-        "3, PARTITION_ONE_WAY, 12"
-    })
-    void eachDivisionComesBeforeAnyIsRepeated(int nodes, Fault partition, int divisions) {
-        TestPlan plan = sweep(nodes, partition).with(TestOption.RATE, 20);
-
-        List<Grudge> cuts = FaultCensusIT.run(plan).nemesisOps().stream()
+    /** The links that each partition of a sweep cuts. All nodes of this cluster answer all the time. */
+    private static List<Grudge> cuts(int nodes, Fault partition) {
+        TestPlan plan = sweep(nodes, partition).with(TestOption.RATE, 20).with(TestOption.TIME_LIMIT, 800);
+        return FaultCensusIT.run(plan).nemesisOps().stream()
                 .flatMap(op -> FaultTarget.of(op).stream())
                 .map(target -> ((Grudge) target).within(plan.nodes().subList(0, nodes)))
                 .toList();
+    }
 
-        assertEquals(divisions, Set.copyOf(cuts.subList(0, divisions)).size());
+    /** Four nodes have 4 single nodes, 3 halves, 12 bridges and 6 links. */
+    @ParameterizedTest
+    @CsvSource({"3, PARTITION, 6", "4, PARTITION, 25", "3, PARTITION_ONE_WAY, 12"})
+    void aSweepOfASmallClusterHasEachDivision(int nodes, Fault partition, int divisions) {
+        assertEquals(divisions, Set.copyOf(cuts(nodes, partition)).size());
+    }
+
+    @Test
+    void halvesGetHalfOfASweepAlthoughTheyHaveFewVariants() {
+        History history = FaultCensusIT.run(sweep(4, Fault.PARTITION).with(TestOption.RATE, 20));
+        List<FaultCensus.Entry> entries = FaultCensus.of(List.of(history), List.of("n0", "n1", "n2", "n3"))
+                .entries();
+
+        // The census has Jepsen's names.
+        long halves = entries.stream()
+                .filter(entry -> entry.shape().equals("majority"))
+                .count();
+
+        assertTrue(halves >= 0.4 * entries.size(), halves + " of " + entries.size());
+    }
+
+    @Test
+    void aDivisionWhoseSidesBothAnswerComesTwiceInARow() {
+        List<Grudge> cuts = cuts(4, Fault.PARTITION);
+
+        assertEquals(cuts.get(0), cuts.get(1));
     }
 
     @Test
@@ -68,12 +85,13 @@ class SweepsIT {
         History history = FaultCensusIT.run(plan);
         List<FaultCensus.Entry> first = FaultCensus.of(List.of(history), List.of("n0", "n1", "n2"))
                 .entries()
-                .subList(0, 4);
+                .subList(0, 8);
 
         assertEquals(
                 List.of("link false", "link true", "one false", "one true"),
                 first.stream()
                         .map(entry -> entry.shape() + " " + entry.victims().contains("n1"))
+                        .distinct()
                         .sorted()
                         .toList());
         assertTrue(first.stream().allMatch(entry -> entry.seconds() >= 1), first::toString);
