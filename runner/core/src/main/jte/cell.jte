@@ -261,6 +261,9 @@ $unsafe{Chart.shapes()}
 @endif
 <div><dt>seed</dt><dd>${cell.seed() == null ? "–" : cell.seed().toString()}</dd></div>
 <div><dt>exit code</dt><dd>${cell.exitCode() == null ? "–" : cell.exitCode().toString()}</dd></div>
+@if(cell.reusedFrom() != null)
+<div><dt>reused from</dt><dd>${cell.reusedFrom()}</dd></div>
+@endif
 <div><dt>started</dt><dd>${cell.start().truncatedTo(java.time.temporal.ChronoUnit.SECONDS).toString()}</dd></div>
 <div><dt>took</dt><dd>${Numbers.duration(cell.duration())}</dd></div>
 <div><dt>test</dt><dd>${cell.id()}</dd></div>

@@ -1,10 +1,12 @@
 package dev.glomers.bench.input;
 
 import dev.glomers.bench.input.secret.Checksum;
+import dev.glomers.bench.plan.DatedInputs;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.support.Digest;
 import dev.glomers.bench.support.json.JsonTexts;
 import dev.glomers.bench.support.json.RecordWriter;
@@ -15,6 +17,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import org.apache.commons.codec.digest.DigestUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -74,17 +77,37 @@ public record PlanFacts(PreparedTest test) {
         return json;
     }
 
+    /**
+     * A digest of all that decides the test apart from its files. Unlike the {@link #settings}, it has absolute paths and whole
+     * secrets, so no change can escape it.
+     */
+    public String digest(UnaryOperator<String> relocation) {
+        TestPlan plan = DatedInputs.chooseDate(test.plan());
+        ObjectNode json = RecordWriter.write(SavedPlan.forStore(plan, Optional.empty()));
+        json.remove(List.of("origin", "fingerprints"));
+        json.put("planned date", test.plan().value(TestOption.DATE));
+        json.put("scenario", test.scenario().map(Scenario::text).orElse(""));
+        json.put("inherited", inherited().toString());
+        return DigestUtils.sha256Hex(relocation.apply(json.toString()));
+    }
+
     private static void addChecksums(String prefix, JsonNode checksums, SortedMap<String, String> facts) {
         checksums.forEachEntry((name, checksum) -> facts.put(prefix + name, Digest.marked(checksum.asString())));
     }
 
     /** The variables of this process that the nodes get in virtual time, outside of images. */
     public SortedMap<String, String> inheritedVariables() {
+        SortedMap<String, String> variables = inherited();
+        variables.replaceAll((name, value) -> checksumOf(value));
+        return variables;
+    }
+
+    private SortedMap<String, String> inherited() {
         SortedMap<String, String> variables = new TreeMap<>();
         for (Role role : test.plan().nodeRoles()) {
             if (role.launch() instanceof Launch.AsProcess process
                     && process.container().isEmpty()) {
-                process.command().inheritedVariables().forEach((name, value) -> variables.put(name, checksumOf(value)));
+                variables.putAll(process.command().inheritedVariables());
             }
         }
         return variables;

@@ -1,5 +1,6 @@
 package dev.glomers.bench.input;
 
+import dev.glomers.bench.plan.Origin;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.support.json.JsonLayout;
 import dev.glomers.bench.support.json.RecordWriter;
@@ -42,6 +43,11 @@ public final class StoredPlan {
      * from its location in the project. Does nothing if the store has no plan, like those of Maelstrom.
      */
     public static void moved(Path store) throws IOException {
+        moved(store, Optional.empty());
+    }
+
+    /** @param owner the experiment and the test to which the store belongs from now on; empty if they stay */
+    public static void moved(Path store, Optional<Origin> owner) throws IOException {
         Path file = store.resolve(SavedStores.PLAN);
         if (!Files.isRegularFile(file)) {
             return;
@@ -51,6 +57,7 @@ public final class StoredPlan {
             Optional<Path> origin = PlanFile.writtenIn(json);
             if (origin.isPresent()) {
                 PlanPaths.makeAbsolute(json, PathReader.exactly(origin.get()));
+                owner.ifPresent(other -> json.set("origin", RecordWriter.write(SavedOrigin.of(other))));
                 write(json, file);
             }
         } catch (InvalidTestException e) {

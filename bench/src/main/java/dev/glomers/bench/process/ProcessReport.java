@@ -75,6 +75,12 @@ public final class ProcessReport {
         return whyEnded.orElseGet(() -> end(status).describe());
     }
 
+    /** Whether the kernel or the runtime may have ended the process for a lack of memory. */
+    public boolean mayLackMemory(int status) {
+        return status == NodeEnd.KILLED
+                || stderr.panic().filter(Panic::isOfMemory).isPresent();
+    }
+
     private NodeEnd end(int status) {
         return new NodeEnd(status, stderr.panic(), stderr.inShort(), longestLine);
     }

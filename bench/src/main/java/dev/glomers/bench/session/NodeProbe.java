@@ -16,9 +16,11 @@ import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.workload.Workload;
 import dev.glomers.bench.workload.generator.Generators;
 import dev.glomers.bench.workload.generator.Plan;
+import dev.glomers.checkers.Checker;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.wire.Json;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Objects;
@@ -30,13 +32,13 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** A test of one second, which shows whether a program is a Maelstrom node, and how it treats some requests. */
 public final class NodeProbe {
-    /** With one node, programs that choose a peer would crash. */
-    private static final int NODES = 2;
-
     private static final int CLIENTS = 4;
     private static final int RATE = 20;
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(2);
 
+    private static final Checker UNCHECKED = history -> Verdict.of(Validity.VALID);
+
+    private final Optional<Path> usedFiles;
     private final boolean isVirtual = TracerProgram.ourProblem().isEmpty();
     private final Set<RunningNode> processes = new LinkedHashSet<>();
     private volatile boolean hasLogged;
@@ -44,29 +46,38 @@ public final class NodeProbe {
     private Optional<ObjectNode> response = Optional.empty();
     private @Nullable TestResult result;
 
-    private NodeProbe() {}
+    /** @param usedFiles where the nodes list the paths that they use; empty if nobody needs them */
+    private NodeProbe(Optional<Path> usedFiles) {
+        this.usedFiles = usedFiles;
+    }
 
-    public static NodeProbe ofWorkload(NamedWorkload workload, Launch program) {
-        return new NodeProbe().run(workload, program);
+    /** Sends the requests of a workload. It neither waits for the nodes to agree, nor checks the history. */
+    public static NodeProbe ofWorkload(NamedWorkload workload, Launch program, int nodes, Optional<Path> usedFiles) {
+        NamedWorkload brief = new NamedWorkload(
+                workload.name(),
+                workload.flag(),
+                workload.definition(),
+                options ->
+                        workload.source().apply(options).withoutFinalGenerator().withChecker(UNCHECKED));
+        return new NodeProbe(usedFiles).run(brief, program, nodes);
     }
 
     /** Sends one request after {@code init}. Its body is JSON without a {@code msg_id}. */
-    public static NodeProbe ofRequest(String body, Launch program) {
-        NodeProbe probe = new NodeProbe();
+    public static NodeProbe ofRequest(String body, Launch program, int nodes, Optional<Path> usedFiles) {
+        NodeProbe probe = new NodeProbe(usedFiles);
         WorkloadClient client = (op, exchange) -> exchange.client()
                 .messages()
                 .call(exchange.node(), (ObjectNode) Json.parse(body), RESPONSE_TIMEOUT.toNanos(), answer -> {
                     probe.response = answer;
                     exchange.ok(null);
                 });
-        Workload once = Workload.of(
-                () -> client, Generators.once(Plan.invoke("probe", null)), history -> Verdict.of(Validity.VALID));
-        return probe.run(new NamedWorkload("probe", "probe", Optional.empty(), options -> once), program);
+        Workload once = Workload.of(() -> client, Generators.once(Plan.invoke("probe", null)), UNCHECKED);
+        return probe.run(new NamedWorkload("probe", "probe", Optional.empty(), options -> once), program, nodes);
     }
 
-    private NodeProbe run(NamedWorkload workload, Launch program) {
+    private NodeProbe run(NamedWorkload workload, Launch program, int nodes) {
         TestPlan plan = DatedInputs.chooseDate(TestPlan.builder(workload)
-                .role(Role.serving(Role.DEFAULT_NAME, NODES, program, new Readiness.MaelstromInit()))
+                .role(Role.serving(Role.DEFAULT_NAME, nodes, program, new Readiness.MaelstromInit()))
                 .settings(TestSettings.DEFAULT.withRate(RATE).withTimeLimitSeconds(1))
                 .concurrency(CLIENTS)
                 .build());
@@ -104,6 +115,11 @@ public final class NodeProbe {
 
     private final class Observer implements SessionObserver {
         private @Nullable Session session;
+
+        @Override
+        public void prepare(SessionSetup setup) {
+            usedFiles.ifPresent(setup::listUsedFilesIn);
+        }
 
         @Override
         public void begins(Session attempt) {

@@ -87,6 +87,10 @@ public record Workload(
         return copy(this, set(Workload::finalGenerator).to(Optional.of(last)));
     }
 
+    public Workload withoutFinalGenerator() {
+        return copy(this, set(Workload::finalGenerator).to(Optional.empty()));
+    }
+
     public Workload withRule(OpRule observed) {
         return copy(this, set(Workload::rule).to(observed));
     }

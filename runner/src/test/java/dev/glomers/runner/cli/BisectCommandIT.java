@@ -117,6 +117,7 @@ final class BisectCommandIT {
         Printed fromArchive = glomers("bisect");
         assertFound(fromArchive);
         assertTrue(fromArchive.out().contains("\n4 commits after the last run that passed"));
+        assertTrue(fromArchive.out().contains(" unchanged since "), fromArchive::toString);
     }
 
     @Test

@@ -101,6 +101,22 @@ final class NodeDirectoryIT {
         assertFalse(Files.exists(mark));
     }
 
+    /** Such a node draws random peers until it has three, which never ends among fewer than four nodes. */
+    @Test
+    void aProbeHasAsManyNodesAsItsChallenge() throws IOException {
+        node("first/main", ECHO);
+        node("second/main", BROADCAST);
+        Path script = folder.resolve("second/main");
+        Files.writeString(script, Files.readString(script).replace("    reply = ", """
+                    while 'node_ids' in body and len(body['node_ids']) < 4:
+                        pass
+                    reply =\s"""));
+
+        Said said = plan("--only", "3b");
+
+        assertTrue(said.text().contains("  3b  second/main\n"), said.text());
+    }
+
     @Test
     void aScriptThatOnlyStartsAModuleOfAPackageIsFound() throws IOException {
         Files.createDirectory(folder.resolve("lib"));

@@ -77,6 +77,10 @@ final class TuneCommandIT {
         Printed printed = tune(impossible, "results", "--trials", "8", "--seeds", "1", "--check", "1");
         assertEquals(1, printed.exitCode(), printed.toString());
         assertTrue(printed.out().contains("No candidate met all expectations"), printed.out());
+
+        Printed again = tune(impossible, "results", "--trials", "8", "--seeds", "1", "--check", "1");
+        assertEquals(1, again.exitCode(), again.toString());
+        assertTrue(again.out().contains("Ran no test."), again.out());
     }
 
     @Test

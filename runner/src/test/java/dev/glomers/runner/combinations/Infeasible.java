@@ -43,7 +43,7 @@ final class Infeasible {
     /** Apart from the pairs, a resumption needs something to resume, and an edit needs two halves to come between. */
     static boolean contains(Combination combination) {
         boolean isResumed = combination.interruption() != Interruption.UNINTERRUPTED || combination.way() == Way.GROWN;
-        boolean hasHalves = isResumed || combination.way() == Way.SHARDED;
+        boolean hasHalves = isResumed || combination.way() == Way.SHARDED || combination.way() == Way.AGAIN;
         return (!isResumed && combination.resumption() != Resumption.NOT_RESUMED)
                 || (!hasHalves && combination.defect().isEdit())
                 || Pair.in(combination).stream().anyMatch(PAIRS::contains);

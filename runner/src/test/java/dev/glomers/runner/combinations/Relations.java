@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 final class Relations {
     /** These columns depend on the wall clock, name the run, or repeat how the user has spelled the node. */
     private static final Set<String> INCIDENTAL =
-            Set.of("run-id", "start", "duration-s", "cpu-per-op", "busy-elsewhere", "command");
+            Set.of("run-id", "start", "duration-s", "cpu-per-op", "busy-elsewhere", "command", "reused-from");
 
     private final Combination combination;
     private final Glomers glomers;
@@ -40,6 +40,17 @@ final class Relations {
     void checkUnfinished(Outcome outcome) throws IOException, InterruptedException {
         List<Reader> fooled = readersThatSee(true, outcome, reader -> true);
         require(fooled.isEmpty(), "An unfinished " + outcome.command() + " passes in " + fooled + ".");
+    }
+
+    /** Without this, a product that runs everything again would satisfy the other relations. */
+    void checkReuse(Outcome again) throws IOException {
+        long ran = again.rows().stream()
+                .filter(row -> "".equals(row.get("reused-from")))
+                .count();
+        // A search that ends after a given time depends on the machine.
+        boolean isKnown = !combination.defect().isEdit() && !combination.searchesForRaces();
+        require(!again.isRefusal(), "The second run is refused.");
+        require(!isKnown || ran == 0, ran + " tests have run again, although the node has not changed.");
     }
 
     void checkLast(Outcome outcome) throws IOException, InterruptedException {

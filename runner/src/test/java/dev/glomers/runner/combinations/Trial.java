@@ -12,6 +12,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 
 /** Tests one combination: first a whole run of the sound node, and then the steps of its {@link Way}. */
 public final class Trial {
@@ -169,6 +170,19 @@ public final class Trial {
         List<String> words = new ArrayList<>(resumption.words(command, run.get()));
         words.addAll(added);
         return glomers.judge(resumption.directory(workspace), first.archive(), words, Interruption.UNINTERRUPTED);
+    }
+
+    /** Runs the experiment into the archive of an earlier run, which is then deleted, since the new one has to be whole without it. */
+    Outcome runAgain(Outcome earlier) throws IOException, InterruptedException {
+        Path earlierRun = earlier.run().orElseThrow();
+        Outcome outcome = glomers.judge(
+                workspace.home(),
+                earlier.archive(),
+                command(combination.engine(), List.of()),
+                Interruption.UNINTERRUPTED);
+        PathUtils.deleteDirectory(earlierRun);
+        relations.checkReuse(outcome);
+        return outcome;
     }
 
     /** Runs the experiment into an archive of its own, as another machine would. */

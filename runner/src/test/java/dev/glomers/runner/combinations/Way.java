@@ -33,6 +33,16 @@ enum Way {
             return trial.resume(first, List.of(), List.of("--repeats", String.valueOf(repeats())));
         }
     },
+    /** The same command follows a run that has ended, and finds its results in the archive. */
+    AGAIN {
+        @Override
+        Outcome carryOut(Trial trial) throws IOException, InterruptedException {
+            Outcome first = trial.begin(List.of());
+            Outcome ended = first.isInterrupted() ? trial.resume(first, List.of(), List.of()) : first;
+            trial.changeFiles();
+            return trial.runAgain(ended);
+        }
+    },
     SHARDED {
         private static final List<String> FIRST = List.of("--shard", "1/2");
         private static final List<String> SECOND = List.of("--shard", "2/2");

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.Collections;
@@ -45,11 +46,15 @@ public final class UsedFiles {
 
     private static final String SEPARATOR = "\0";
 
+    /** An entry without a path. See {@link #noteChance}. */
+    private static final String CHANCE = "?";
+
     /** The tracer has made the paths of a node that begin with this text. */
     private static final String OF_TRACER = "/run/.";
 
     private final SortedMap<Path, Use> uses = new TreeMap<>();
     private boolean isComplete = true;
+    private boolean dependsOnChance;
 
     /** Adds the list that tracers have written, if there is one. */
     public void addFrom(Path list) throws IOException {
@@ -62,6 +67,10 @@ public final class UsedFiles {
         // All nodes of a test append nearly the same entries.
         for (String entry : new LinkedHashSet<>(List.of(text.split(SEPARATOR, -1)))) {
             if (entry.isEmpty() || entry.contains(DERIVED)) {
+                continue;
+            }
+            if (entry.equals(CHANCE)) {
+                noteChance();
                 continue;
             }
             Optional<Use> use = Stream.of(Use.values())
@@ -92,6 +101,20 @@ public final class UsedFiles {
     /** Records that programs have used files which nobody has listed. */
     public void noteGap() {
         isComplete = false;
+    }
+
+    /** Records that the real clock, the free memory or another program may have decided the result, and not only these files. */
+    public void noteChance() {
+        dependsOnChance = true;
+    }
+
+    /** The same for a list to which tracers are still writing. */
+    public static void noteChanceIn(Path list) throws IOException {
+        Files.writeString(list, CHANCE + SEPARATOR, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    }
+
+    public boolean dependsOnChance() {
+        return dependsOnChance;
     }
 
     public boolean isComplete() {

@@ -29,6 +29,10 @@ public record Panic(
         List<String> frames,
         boolean isCrash,
         String thread) {
+    /** What the runtimes write if an allocation fails. */
+    private static final Pattern OF_MEMORY =
+            Pattern.compile("MemoryError|OutOfMemory|out of memory|bad_alloc|memory allocation of|[Cc]annot allocate");
+
     /** Which code raised the error. */
     public enum Origin {
         /** The line that is the panic's place, or a function of the standard library that it has called. */
@@ -121,6 +125,10 @@ public record Panic(
                 : DECORATION.matcher(error).replaceFirst("");
         // Any allocation can be the one that fails.
         return type.endsWith("MemoryError") ? type : ConstantText.ofError(type + " at " + site, words);
+    }
+
+    public boolean isOfMemory() {
+        return OF_MEMORY.matcher(message).find();
     }
 
     /** Whether a stack frame or a source file belongs to a standard library or to an installed package. */

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -113,5 +114,10 @@ public final class OwnedDirectories {
         } catch (IOException e) {
             return false;
         }
+    }
+
+    /** Whether the path is in such a directory, or is one. */
+    public static boolean contain(Path path) {
+        return Stream.iterate(path, Objects::nonNull, Path::getParent).anyMatch(OwnedDirectories::isOwned);
     }
 }

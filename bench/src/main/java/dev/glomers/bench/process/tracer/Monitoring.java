@@ -1,5 +1,6 @@
 package dev.glomers.bench.process.tracer;
 
+import dev.glomers.bench.process.cache.UsedFiles;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.support.store.SyscallRecords;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * How the tracer watches a node for endless loops and for nondeterminism, and what it records.
@@ -35,5 +37,10 @@ public record Monitoring(
         }
         usedFiles.ifPresent(list -> Collections.addAll(flags, "-L", list.toString()));
         return flags;
+    }
+
+    /** See {@link UsedFiles#noteChance}. */
+    void noteChance() {
+        usedFiles.ifPresent(list -> Uncheck.accept(UsedFiles::noteChanceIn, list));
     }
 }

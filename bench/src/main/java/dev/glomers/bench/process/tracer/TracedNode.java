@@ -378,6 +378,9 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
     private void onNodeExit(int status) {
         isBetweenSteps = true;
         exitStatus = status;
+        if (report.mayLackMemory(status)) {
+            program.monitoring().noteChance();
+        }
         tracer.unregister();
         peers.ifPresent(others -> others.leave(this));
         hasExited = !Thread.currentThread().isInterrupted();

@@ -104,6 +104,7 @@ final class TracedNodeEvents {
     private void noteNondeterminism(TracerEvent.Nondeterminism reason) {
         Optional<TracerEvent.Cause> known = cause;
         cause = Optional.empty();
+        program.monitoring().noteChance();
         String where = known.map(this::describe).orElse("");
         switch (reason) {
             case BUSY_LOOP -> {

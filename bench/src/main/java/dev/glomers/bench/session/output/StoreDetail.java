@@ -6,6 +6,8 @@ public enum StoreDetail {
     ALL,
     /** Only spacetime.html for a valid test, and all files for any other test. */
     FEW_IF_VALID,
+    /** The same for a test that has passed without its preemptions, so that no further run has to explain a failure. */
+    OF_RACE,
     /** No pictures in virtual time, where the seed repeats the test. */
     FOR_HUNT
 }

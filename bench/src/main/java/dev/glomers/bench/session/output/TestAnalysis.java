@@ -195,7 +195,8 @@ final class TestAnalysis {
     }
 
     private List<Explanation> race(TestResult result) {
-        List<String> sentences = new RaceExplanation(request.plan(), request.scenario(), session).sentences(result);
+        RaceExplanation race = new RaceExplanation(request.plan(), request.scenario(), session);
+        List<String> sentences = detail == StoreDetail.OF_RACE ? race.withoutRuns(result) : race.sentences(result);
         return sentences.isEmpty() ? List.of() : List.of(new Explanation(Kind.CAUSE, String.join(" ", sentences)));
     }
 

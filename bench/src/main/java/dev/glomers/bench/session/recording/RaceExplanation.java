@@ -32,6 +32,8 @@ import java.util.Set;
 public record RaceExplanation(TestPlan plan, Optional<Scenario> scenario, Session session) {
     private static final String RACE = "This may be a race between threads: the same test passes without preemptions.";
 
+    private static final String SHRINK = "Shrink the test to see which of its preemptions matter.";
+
     /** Each suspect costs a run of the test. */
     private static final int MAX_SUSPECTS = 3;
 
@@ -62,9 +64,23 @@ public record RaceExplanation(TestPlan plan, Optional<Scenario> scenario, Sessio
         List<String> sentences = new ArrayList<>(List.of(RACE));
         sentences.addAll(causes);
         if (causes.isEmpty()) {
-            sentences.add("Shrink the test to see which of its preemptions matter.");
+            sentences.add(SHRINK);
         }
         return sentences;
+    }
+
+    /** The same for a test that is known to pass without preemptions, but without the runs that would name one. */
+    public List<String> withoutRuns(TestResult result) {
+        return session.preemptions().held().isEmpty() || result.hasFoundNothing() ? List.of() : List.of(RACE, SHRINK);
+    }
+
+    /** Runs such a test, and names a preemption that is enough for its failure. Empty if none of the likeliest is. */
+    public static List<String> causeOf(TestPlan plan) {
+        Recording recording = new Recording();
+        TestResult result = Session.run(plan, Optional.empty(), recording);
+        History history = result.historyOrEmpty();
+        return new RaceExplanation(plan, Optional.empty(), recording.session())
+                .sufficient(suspects(recording.session().preemptions().held(), history, result.blamed()), history);
     }
 
     private boolean passesWithoutPreemptions() {

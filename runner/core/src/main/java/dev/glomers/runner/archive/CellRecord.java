@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.glomers.bench.check.evidence.BasisText;
 import dev.glomers.bench.check.evidence.VerdictBasis;
 import dev.glomers.bench.nemesis.FaultEffect;
+import dev.glomers.bench.support.Copy;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.text.Sentences;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -45,6 +47,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param faultEffects what each fault did; empty in older archives
  * @param areNodesToBlame whether a test is unknown because its nodes did not serve; null for other statuses, and in
  *     older archives that do not show it
+ * @param reusedFrom {@code <experiment>/<run-id>} of the run in which the test took place; null unless its result was reused
  */
 public record CellRecord(
         String id,
@@ -68,7 +71,8 @@ public record CellRecord(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ReplayRecord replay,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable CellStatus maelstromVerdict,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FaultEffect> faultEffects,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean areNodesToBlame) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean areNodesToBlame,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String reusedFrom) {
     /** Explains the term on screens and pages. */
     public static final String DEFINITION = "A configuration is one combination of the experiment's parameters.";
 
@@ -96,6 +100,15 @@ public record CellRecord(
     public CellRecord withBasis(Optional<VerdictBasis> known) {
         VerdictBasis found = status == CellStatus.VALID ? known.orElse(null) : null;
         return copy(this, set(CellRecord::basis).toNullable(found));
+    }
+
+    public CellRecord withWarning(CellWarning warning) {
+        return withWarnings(Stream.concat(warnings.stream(), Stream.of(warning)).toList());
+    }
+
+    public CellRecord withWarnings(List<CellWarning> others) {
+        Copy.Component<CellRecord, List<CellWarning>> component = CellRecord::warnings;
+        return copy(this, component.to(others));
     }
 
     /** This cell with what a second run has shown. */
@@ -196,6 +209,7 @@ public record CellRecord(
                 null,
                 null,
                 List.of(),
+                null,
                 null);
     }
 
@@ -250,6 +264,7 @@ public record CellRecord(
         json.putIfAbsent("tries", json.numberNode(1));
         json.putIfAbsent("basis", json.nullNode());
         json.putIfAbsent("areNodesToBlame", json.nullNode());
+        json.putIfAbsent("reusedFrom", json.nullNode());
         json.putIfAbsent("replay", json.nullNode());
         json.putIfAbsent("faultEffects", json.arrayNode());
         json.putIfAbsent("maelstromVerdict", json.nullNode());

@@ -61,6 +61,9 @@ public final class CellTable {
             Metric.WRITE_P99,
             Metric.SERVED_FRACTION);
 
+    /** The name of the last column, which the tables of older runs lack too. */
+    static final String REUSED_FROM = "reused-from";
+
     /** Facts about the run, for tables of many runs. */
     private static final List<Column> OF_THE_RUN = List.of(
             new Column("git-commit", (run, cell) -> run.provenance().get("git-commit")),
@@ -93,6 +96,7 @@ public final class CellTable {
         columns.addAll(ADDED);
         ADDED_METRICS.forEach(this::addColumn);
         columns.addAll(more);
+        columns.add(new Column(REUSED_FROM, (run, cell) -> cell.reusedFrom()));
     }
 
     private void addColumn(Metric metric) {
@@ -100,9 +104,11 @@ public final class CellTable {
     }
 
     static boolean mayBeMissing(String column) {
-        return Stream.concat(
-                        ADDED.stream().map(Column::name), ADDED_METRICS.stream().map(Metric::label))
-                .anyMatch(column::equals);
+        return column.equals(REUSED_FROM)
+                || Stream.concat(
+                                ADDED.stream().map(Column::name),
+                                ADDED_METRICS.stream().map(Metric::label))
+                        .anyMatch(column::equals);
     }
 
     /** Converts the values of a parameter for a table, in which a time is a number in its option's unit. */

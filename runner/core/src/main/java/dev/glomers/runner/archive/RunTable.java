@@ -188,6 +188,7 @@ public record RunTable(
             int index = index(metric.label());
             metrics.put(metric.label(), index < 0 ? Double.NaN : figure(row[index]));
         }
+        int reusedFrom = index(CellTable.REUSED_FROM);
         return new CellRecord(
                 planned.id(),
                 planned.name(),
@@ -210,7 +211,8 @@ public record RunTable(
                 null,
                 null,
                 List.of(),
-                null);
+                null,
+                reusedFrom < 0 || row[reusedFrom].isEmpty() ? null : row[reusedFrom]);
     }
 
     /** Without it, the crash of a node would look like a failure of the engine. */

@@ -160,6 +160,18 @@ public final class RunWriter {
         ArchiveJson.write(kept.resolve(Archive.CELL), cell);
     }
 
+    /** Where a cell keeps the files of its own test, if those of a race have taken their place. */
+    public static Path ownTestFolder(Path cellDirectory) {
+        return cellDirectory.resolve(Archive.TRIES).resolve("own");
+    }
+
+    /** Completes that directory. */
+    public void writeOwnTest(CellRecord cell, CellDetail detail) {
+        Path kept = ownTestFolder(cellDirectory(cell.id()));
+        ArchiveJson.writeDense(kept.resolve(Archive.DETAIL), detail);
+        ArchiveJson.write(kept.resolve(Archive.CELL), cell);
+    }
+
     public static Path tryFolder(Path cellDirectory, int number) {
         return cellDirectory.resolve(Archive.TRIES).resolve(Integer.toString(number));
     }

@@ -13,7 +13,7 @@ public final class TrimmedCell {
     /** Runs up to this size keep all their files. */
     public static final int MAX_TESTS_OF_SMALL_RUN = 100;
 
-    private static final String MARKER = ".trimmed";
+    public static final String MARKER = ".trimmed";
     private static final String FAULTS = "faults.txt";
 
     /** The directory {@code independent} has a timeline and a copy of the history for each key. */

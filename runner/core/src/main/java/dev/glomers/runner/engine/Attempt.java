@@ -6,6 +6,7 @@ import static dev.glomers.bench.support.Copy.set;
 import dev.glomers.bench.process.cache.UsedFiles;
 import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.session.SessionObserver;
+import dev.glomers.bench.session.output.StoreDetail;
 import dev.glomers.bench.session.output.TestStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
  * @param console the file for the harness's output
  * @param ended lets the next harness start while the store is copied. An engine may call it several times, or never
  * @param search present if only a test that fails has to leave a store
- * @param isReplay whether the store is only compared with that of an earlier run, so that it needs no pictures
+ * @param detail present if the store needs other files than usual
  * @param recordsSyscalls whether the store gets records of the nodes' syscalls, if the engine can record them
  * @param used gets the files that the nodes use, as far as the engine sees them. Empty if nobody needs them
  * @param onStatus is told about once a second how far the test has come, if the engine knows that
@@ -40,7 +41,7 @@ public record Attempt(
         Duration limit,
         Runnable ended,
         Optional<Search> search,
-        boolean isReplay,
+        Optional<StoreDetail> detail,
         boolean recordsSyscalls,
         Optional<UsedFiles> used,
         Consumer<TestStatus> onStatus) {
@@ -63,7 +64,7 @@ public record Attempt(
                 limit,
                 ended,
                 Optional.empty(),
-                false,
+                Optional.empty(),
                 false,
                 Optional.empty(),
                 status -> {});
@@ -85,8 +86,17 @@ public record Attempt(
         return copy(this, set(Attempt::search).to(Optional.of(forFailures)));
     }
 
+    /** For a store that is only compared with that of an earlier run, so that it needs no pictures. */
     public Attempt asReplay() {
-        return copy(this, set(Attempt::isReplay).to(true));
+        return withDetail(StoreDetail.FOR_HUNT);
+    }
+
+    public boolean isReplay() {
+        return detail.equals(Optional.of(StoreDetail.FOR_HUNT));
+    }
+
+    public Attempt withDetail(StoreDetail other) {
+        return copy(this, set(Attempt::detail).to(Optional.of(other)));
     }
 
     public Attempt withSyscallRecords(boolean records) {

@@ -391,11 +391,11 @@ public final class DockerEngine implements Engine {
         Optional<Path> store =
                 copyOut(container.getContainerId(), "store", attempt) ? attempt.store() : Optional.empty();
         return hasEnded
-                ? ended(state, store, attempt.console())
+                ? ended(state, store, attempt)
                 : new HarnessOutcome.TimedOut(store, TracerReport.lastSeen(attempt.directory()));
     }
 
-    private HarnessOutcome ended(ContainerState state, Optional<Path> store, Path console)
+    private HarnessOutcome ended(ContainerState state, Optional<Path> store, Attempt attempt)
             throws IOException, InterruptedException {
         int exitCode = Math.toIntExact(state.getExitCodeLong());
         boolean isKilled = isKilled(state);
@@ -410,7 +410,8 @@ public final class DockerEngine implements Engine {
             return new HarnessOutcome.OutOfMemory(why + fix, store);
         }
         // The kernel killed a node, and the harness continued.
-        Files.writeString(console, "\nWarning: " + why + "\n", StandardOpenOption.APPEND);
+        attempt.used().ifPresent(UsedFiles::noteChance);
+        Files.writeString(attempt.console(), "\nWarning: " + why + "\n", StandardOpenOption.APPEND);
         if (store.isPresent()) {
             WarningsFile.add(store.get(), new Warning(Warning.Kind.OTHER, "", why + ", so a process in it was killed"));
         }

@@ -58,6 +58,11 @@ public final class EmbeddedEngine implements Engine {
     }
 
     @Override
+    public List<Object> conditions() {
+        return List.of(Engine.super.conditions(), detail);
+    }
+
+    @Override
     public boolean isVirtual(boolean hasProcesses) {
         return nodeLauncher.isEmpty()
                 && (!hasProcesses || TracerProgram.ourProblem().isEmpty());
@@ -103,8 +108,7 @@ public final class EmbeddedEngine implements Engine {
 
     @Override
     public HarnessOutcome run(PreparedTest test, Attempt attempt) throws InterruptedException {
-        StoreDetail stored = attempt.isReplay() ? StoreDetail.FOR_HUNT : detail;
-
+        StoreDetail stored = attempt.detail().orElse(detail);
         return new EmbeddedTest(() -> adapt(test).onThisMachine(), stored, attempt).run();
     }
 }

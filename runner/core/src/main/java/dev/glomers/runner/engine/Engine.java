@@ -51,6 +51,11 @@ public interface Engine extends AutoCloseable {
         return Collections.emptySortedMap();
     }
 
+    /** All settings of the engine that can change a result or its files, and that are not among the {@link #argv}. */
+    default List<Object> conditions() {
+        return List.of(name(), harness(), isTraced(), provenance(), memory());
+    }
+
     /** The memory limits of a cell; empty if the harness runs in this JVM. */
     default Optional<MemoryLimits> memory() {
         return maelstrom().map(Maelstrom::memory);

@@ -122,7 +122,8 @@ final class ExperimentDocument {
                 entries.get(RACE_TESTS).flatMap(this::raceTests).or(() -> defaultRaceTests),
                 entries.get("nodes").filter(NodesReader::findsDirectories).isPresent(),
                 coverage,
-                cells,
+                SharedSeed.amongTwins(
+                        cells, cell -> Optional.of(cell.resolvedNode()).filter(NodeSpec.Command.class::isInstance)),
                 problems.warnings());
     }
 

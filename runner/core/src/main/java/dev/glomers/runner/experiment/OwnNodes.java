@@ -16,10 +16,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * An experiment with the user's own nodes instead of its own. Cells that differ only in the arguments of our programs
- * become one. {@link ReplacedNode} says what each cell keeps.
+ * An experiment with the user's own nodes instead of its own. The cells of a matrix that differ only in the arguments of our
+ * programs become one. {@link ReplacedNode} says what each cell keeps.
+ *
+ * @param leftOut the cells without a node
  */
-public record OwnNodes(Experiment experiment, List<LeftOut> leftOut) {
+public record OwnNodes(Experiment experiment, List<Cell> leftOut) {
     /** A node for the cells of a challenge, as in {@link Cell#isOf}, or for all other cells. */
     public record Replacement(String challenge, NodeSpec.Command node) {
         public Replacement(String challenge, Path executable) {
@@ -34,8 +36,13 @@ public record OwnNodes(Experiment experiment, List<LeftOut> leftOut) {
         }
     }
 
-    /** @param twin the id of the equal cell that runs; empty if no node is for this cell */
-    public record LeftOut(Cell cell, Optional<String> twin) {}
+    /**
+     * The experiment with one seed for the cases that ask the same of the user's node, as 3d and 3e do. That must not depend on
+     * which cells run, so call this before any is left out.
+     */
+    public static Experiment withSharedSeeds(Experiment experiment) {
+        return experiment.only(SharedSeed.amongTwins(experiment.cells(), cell -> Optional.of("the user's")));
+    }
 
     /** The experiment with these nodes. */
     public static OwnNodes in(Experiment experiment, List<Replacement> nodes) {
@@ -57,21 +64,15 @@ public record OwnNodes(Experiment experiment, List<LeftOut> leftOut) {
     /** The experiment with the nodes that a function chooses for each cell. */
     public static OwnNodes in(Experiment experiment, Function<Cell, List<Variant>> nodesOf) {
         Map<String, Cell> cells = new LinkedHashMap<>();
-        List<LeftOut> leftOut = new ArrayList<>();
-        Map<List<Object>, Cell> seen = new LinkedHashMap<>();
+        List<Cell> leftOut = new ArrayList<>();
         for (Cell cell : experiment.cells()) {
             List<Variant> variants = nodesOf.apply(cell);
             if (variants.isEmpty()) {
-                leftOut.add(new LeftOut(cell, Optional.empty()));
+                leftOut.add(cell);
             }
             for (Variant variant : variants) {
                 Cell own = named(new ReplacedNode(cell, variant.node()).cell(), variant.name());
-                Cell twin = seen.putIfAbsent(test(own), own);
-                if (twin == null) {
-                    cells.putIfAbsent(own.id(), own);
-                } else if (!twin.id().equals(own.id())) {
-                    leftOut.add(new LeftOut(own, Optional.of(twin.id())));
-                }
+                cells.putIfAbsent(own.id(), own);
             }
         }
         String labels = cells.values().stream()
@@ -83,43 +84,12 @@ public record OwnNodes(Experiment experiment, List<LeftOut> leftOut) {
         return new OwnNodes(experiment.with(experiment.name(), question, List.copyOf(cells.values())), leftOut);
     }
 
-    /** What a cell tests. If this is equal for two cells, only one of them runs. */
-    private static List<Object> test(Cell cell) {
-        String repeat = cell.parameters().getOrDefault("repeat", "");
-        String challenge = Cell.challengeOf(cell.name());
-        String variant = cell.parameters().getOrDefault(Parameters.PROGRAM, "");
-        return List.of(
-                challenge,
-                variant,
-                cell.workload(),
-                cell.options(),
-                cell.node().arguments(),
-                cell.node() instanceof NodeSpec.Command command ? command.workplace() : Optional.empty(),
-                cell.variables(),
-                cell.expectations(),
-                cell.seed(),
-                repeat);
-    }
-
-    /** The wanted cells that don't run, a sentence for each reason. */
-    public List<String> leftOut(Predicate<Cell> isWanted) {
-        List<String> without = new ArrayList<>();
-        List<String> twins = new ArrayList<>();
-        for (LeftOut each : leftOut) {
-            String id = each.cell().id();
-            if (isWanted.test(each.cell())) {
-                each.twin().ifPresentOrElse(twin -> twins.add(id + " (as " + twin + ")"), () -> without.add(id));
-            }
-        }
-        List<String> sentences = new ArrayList<>();
-        if (!without.isEmpty()) {
-            sentences.add("skipped, because there is no --node for " + (without.size() == 1 ? "it" : "them") + ": "
-                    + String.join(", ", without));
-        }
-        if (!twins.isEmpty()) {
-            sentences.add("skipped, because with your node it repeats another test: " + String.join(", ", twins));
-        }
-        return sentences;
+    /** A sentence on the wanted cells that have no node. */
+    public Optional<String> leftOut(Predicate<Cell> isWanted) {
+        List<String> ids = leftOut.stream().filter(isWanted).map(Cell::id).toList();
+        String them = ids.size() == 1 ? "it" : "them";
+        return Optional.of("skipped, because there is no --node for " + them + ": " + String.join(", ", ids))
+                .filter(any -> !ids.isEmpty());
     }
 
     /** Whether a cell tests one of several {@link Variant}s. Other cells have a program or a command, but not both. */

@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -112,6 +113,7 @@ record PageData(Variation variation, CellAddresses addresses, int longestText, M
                 "seconds",
                 each(cell -> cell.status().isStarted() ? cell.duration().toMillis() / 1000.0 : null));
         columns.put("seed", each(CellRecord::seed));
+        columns.put("reusedFrom", each(cell -> word(Objects.requireNonNullElse(cell.reusedFrom(), ""))));
         columns.put("exitCode", each(CellRecord::exitCode));
         columns.put("engine", each(cell -> word(EngineNames.shown(cell.engine(), cell.harness()))));
         columns.put("harness", each(cell -> word(HarnessKind.shown(cell.harness()))));

@@ -9,6 +9,7 @@ import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.ProgramFates;
+import dev.glomers.runner.archive.Reuse;
 import dev.glomers.runner.archive.RunSummary;
 import dev.glomers.runner.report.analysis.CaseSummary;
 import dev.glomers.runner.report.analysis.TunedRun;
@@ -59,6 +60,7 @@ public record RunConclusion(
                     "Other programs kept the machine busy during %s, so limits that were missed there are not judged."
                             .formatted(Plural.of(disturbed, "test")));
         }
+        Reuse.origins(variation.run()).ifPresent(sentences::add);
         RunVerdict verdict = RunVerdict.of(cells);
         Optional<String> ownHeadline = tuned.map(TunedRun::headline).or(() -> nodes.map(NodeTable::headline));
         if (ownHeadline.isPresent()) {

@@ -27,14 +27,22 @@ record CellReplay(Optional<ReplayComparison> comparison, boolean isRequired, Opt
         return comparison.map(SecondRun::toReplay).orElse(null);
     }
 
+    /** Whether there was no second run, or one that ended just like the first. */
+    boolean raisesNoDoubt() {
+        return whyUnfinished.isEmpty() && !hasDiffered();
+    }
+
+    private boolean hasDiffered() {
+        return comparison
+                .filter(runs -> !runs.isReproduced() || runs.behavior().isPresent())
+                .isPresent();
+    }
+
     private CellResult addTo(CellResult result) {
         if (whyUnfinished.isPresent()) {
             return result.with(CellWarning.other(whyUnfinished.get()));
         }
-        boolean hasDiffered = comparison.isPresent()
-                && (!comparison.get().isReproduced()
-                        || comparison.get().behavior().isPresent());
-        return hasDiffered ? result.with(new CellWarning(CellWarning.Kind.NONDETERMINISM, describe())) : result;
+        return hasDiffered() ? result.with(new CellWarning(CellWarning.Kind.NONDETERMINISM, describe())) : result;
     }
 
     Grading addTo(Grading grading) {

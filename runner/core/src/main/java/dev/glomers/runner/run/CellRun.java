@@ -8,7 +8,6 @@ import dev.glomers.runner.archive.ArchiveException;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning;
-import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.PackedStore;
 import dev.glomers.runner.archive.Removal;
 import dev.glomers.runner.archive.RunWriter;
@@ -17,7 +16,6 @@ import dev.glomers.runner.engine.Attempt;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.engine.HarnessOutcome;
 import dev.glomers.runner.experiment.Cell;
-import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.NodeSpec;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,11 +30,11 @@ import java.util.Optional;
  */
 record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
     /** A cell whose own test is valid, and whose search for races is still to come. */
-    record Postponed(Cell cell, CellTries tries) {}
+    record Postponed(Cell cell, CellTries tries, Optional<CellReuse> reuse) {}
 
     /**
-     * Runs the cell's test with its retries, replays it if it has failed, and archives the result. Most cells need only one
-     * {@link CellTry}, which calls the engine.
+     * Unless the result is known, runs the cell's test with its retries, replays it if it has failed, and archives the result.
+     * Most cells need only one {@link CellTry}, which calls the engine.
      *
      * @param turn the cell's permission to use the engine, which has already begun
      * @return the cell if it is not archived yet. The caller must then pass it to {@link #search}, even in a stopped run
@@ -48,6 +46,12 @@ record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
         Cell cell = context.writer().manifest().hadOwnSeed(planned.id()) ? planned.withOwnSeed() : planned;
         return inTurn(cell, turn, account -> {
             PreparedTest task = CellTask.of(cell, runSeed);
+            Optional<CellReuse> reuse = CellReuse.of(context, cell, task);
+            Optional<CellRecord> known = reuse.flatMap(CellReuse::adopt);
+            if (known.isPresent()) {
+                context.events().accept(new RunEvent.CellEnded(known.get(), context.directoryOf(cell), ""));
+                return Optional.empty();
+            }
             announce(cell, task);
             CellTries tries = CellTries.run(context, cell, task, turn);
             RaceSearch search = new RaceSearch(context, tries.best().test());
@@ -55,30 +59,68 @@ record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
                 search.announce();
                 // A run that ends with its first failure would leave the searches of all earlier cells undone.
                 if (!context.options().isFailFast()) {
-                    return Optional.of(new Postponed(cell, tries));
+                    return Optional.of(new Postponed(cell, tries, reuse));
                 }
             }
-            finish(cell, tries, account);
+            finish(cell, tries, reuse, account);
             return Optional.empty();
         });
     }
 
     /** Searches a cell for races, and archives it. */
     CellRecord search(Postponed passed, HarnessTurns.Turn turn) throws InterruptedException {
-        return inTurn(passed.cell(), turn, account -> finish(passed.cell(), passed.tries(), account));
+        return inTurn(passed.cell(), turn, account -> finish(passed.cell(), passed.tries(), passed.reuse(), account));
     }
 
-    private CellRecord finish(Cell cell, CellTries tries, CpuAccounts.Account account)
+    private CellRecord finish(Cell cell, CellTries tries, Optional<CellReuse> reuse, CpuAccounts.Account account)
             throws IOException, InterruptedException {
+        // Chance in the search says nothing against the own test.
+        Optional<CellReuse.Offer> ofOwnTest = reuse.filter(
+                        any -> context.options().raceTested().contains(cell.id()))
+                .flatMap(it -> it.offerIfSettled(tries, tries.best().test(), CellReplay.NONE));
         RaceSearch.Result searched = new RaceSearch(context, tries.best().test()).runIfWanted(account::used);
-        CellReplay replay = replayUnlessStopped(searched.test());
-        CellRecord result = archive(tries, searched, replay);
+        // A race has already failed twice with the same seed.
+        CellReplay replay = searched.isRace() && !context.options().runsTwice()
+                ? CellReplay.NONE
+                : replayUnlessStopped(searched.test());
+        CellRecord found = recordOf(tries, searched, replay);
+        // Archiving ends the record of what the nodes have used.
+        Optional<CellReuse.Offer> offer = reuse.flatMap(it -> it.offerIfSettled(tries, searched.test(), replay));
+        CellRecord result = archive(searched.test(), found);
+        if (context.options().raceTested().contains(cell.id())) {
+            keepOwnTest(
+                    tries,
+                    searched.isRace(),
+                    replay,
+                    ofOwnTest.filter(any ->
+                            replay.raisesNoDoubt() && !context.stopSwitch().isStopped()));
+        }
+        offer.ifPresent(it -> it.ofWholeTest(
+                found, KnownTest.Grounds.of(searched.test(), tries.best().test())));
         if (tries.hasEngineFailedForGood()) {
             // Don't let the other cells fail in the same way. A resumed run can still run them.
             context.stopSwitch().stop();
         }
         context.events().accept(new RunEvent.CellEnded(result, context.directoryOf(cell), ""));
         return result;
+    }
+
+    /** An equal cell without a search for races needs only the own test of this one. */
+    private void keepOwnTest(CellTries tries, boolean isBesideRace, CellReplay replay, Optional<CellReuse.Offer> offer)
+            throws IOException {
+        GradedTest own = tries.best().test();
+        CellRecord record =
+                recordOf(tries, RaceSearch.Result.withoutSearch(own), isBesideRace ? CellReplay.NONE : replay);
+        Path directory = isBesideRace
+                ? RunWriter.ownTestFolder(context.directoryOf(own.cell()))
+                : context.directoryOf(own.cell());
+        if (isBesideRace) {
+            context.writer().writeOwnTest(record, own.result().detail());
+            if (context.packs(record)) {
+                PackedStore.pack(directory.resolve("store"));
+            }
+        }
+        offer.ifPresent(it -> it.ofOwnTest(record, KnownTest.Grounds.of(own, own), directory));
     }
 
     private interface Work<T> {
@@ -148,8 +190,8 @@ record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
         return replay;
     }
 
-    /** Joins what the steps have found into the cell's record, and writes it. */
-    private CellRecord archive(CellTries tries, RaceSearch.Result searched, CellReplay replay) throws IOException {
+    /** Joins what the steps have found into the cell's record. */
+    private CellRecord recordOf(CellTries tries, RaceSearch.Result searched, CellReplay replay) {
         GradedTest test = searched.test();
         List<CellWarning> remarks = new ArrayList<>();
         searched.warning().ifPresent(remarks::add);
@@ -157,14 +199,17 @@ record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
                 .flatMap(reason -> reason.warningFor(tries.best().test().task()))
                 .ifPresent(remarks::add);
         tries.remark().map(CellWarning::other).ifPresent(remarks::add);
-        context.identities().write(test.cell()).ifPresent(remarks::add);
-        CellRecord result = test.withGrading(replay.addTo(test.grading()))
+        return test.withGrading(replay.addTo(test.grading()))
                 .toRecord(context.engine(), tries.count(), remarks)
                 .withBasis(searched.basis())
                 .withReplay(replay.toReplay());
-        if (context.options().packsStores()) {
-            saveSpace(test, result);
-        }
+    }
+
+    /** Writes the cell's files. Returns its record as it is archived. */
+    private CellRecord archive(GradedTest test, CellRecord found) throws IOException {
+        CellRecord result =
+                context.identities().write(test.cell()).map(found::withWarning).orElse(found);
+        saveSpace(test, result);
         context.writer().writeDetail(result.id(), test.result().detail());
         context.writer().writeCell(result);
         return result;
@@ -173,8 +218,7 @@ record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
     private void saveSpace(GradedTest test, CellRecord result) throws IOException {
         Cell cell = test.cell();
         Path directory = context.directoryOf(cell);
-        boolean isLargeRun = context.writer().manifest().plan().size() > TrimmedCell.MAX_TESTS_OF_SMALL_RUN;
-        if (isLargeRun && PackedStore.isFor(result) && canBeTrimmed(cell)) {
+        if (context.trims(cell, result) && SavedStores.isInVirtualTime(directory)) {
             if (cell.node() instanceof NodeSpec.Program
                     && !cell.hasScenario()
                     && Workloads.builtInNames().contains(cell.workload())) {
@@ -190,17 +234,9 @@ record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
                 TrimmedCell.removePictures(directory);
             }
         }
-        boolean isExpectedFailure = result.status() == CellStatus.INVALID && result.grade() == Grade.MET;
-        if (PackedStore.isFor(result) || isLargeRun && isExpectedFailure) {
+        if (context.packs(result)) {
             PackedStore.pack(directory.resolve("store"));
         }
-    }
-
-    /** The table that grades several nodes links to the page of each test. */
-    private boolean canBeTrimmed(Cell cell) {
-        return !cell.parameters().containsKey(Experiment.NODE)
-                && CellTask.isVirtual(cell, context.engine())
-                && SavedStores.isInVirtualTime(context.directoryOf(cell));
     }
 
     /**

@@ -8,11 +8,13 @@ import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.nemesis.TestedFaults;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.serial.SerialRun;
+import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.experiment.SharedSeed;
+import dev.glomers.runner.run.identity.Question;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -111,6 +113,18 @@ public final class CellTask {
     /** Whether a test of the cell repeats from its seed. */
     public static boolean isRepeatable(Cell cell, Engine engine) {
         return engine.isTraced() || isVirtual(cell, engine);
+    }
+
+    /** Asks for the result of a test. Empty if it is graded by the real clock, or if nobody sees what it depends on. */
+    static Optional<Question> question(Cell cell, PreparedTest task, Engine engine) {
+        boolean hasLimitOnCpu =
+                cell.expectations().stream().anyMatch(each -> each.metric().equals(Metric.CPU_PER_OP.label()));
+        return isRepeatable(cell, engine) && !hasLimitOnCpu ? Question.ofTest(cell, task, engine) : Optional.empty();
+    }
+
+    /** Cells of one run for which this is equal have the same test. */
+    static List<Object> sameness(Cell cell) {
+        return List.of(cell.resolvedNode(), cell.workload(), cell.options(), cell.seed(), seedName(cell));
     }
 
     /** Does not depend on the node, so that all nodes of an experiment get the same requests. */

@@ -150,12 +150,15 @@ public final class ChallengeRaces {
         String other = shown.signatures().contains(withPreemptions)
                 ? ""
                 : " With preemptions of threads, its failure was " + withPreemptions + ".";
-        List<String> replay =
-                List.of("glomers", "replay", Launchers.argument(Path.of("").toAbsolutePath(), kept));
         return "The challenge's own test was valid, but a further test with " + load(cell) + " failed: "
                 + shown.failure().signature() + "." + other
                 + " The experiment does not ask for this load, but the failure may be a bug of the node. To see it, run:\n"
-                + Launchers.shell(replay);
+                + replayCommand(kept);
+    }
+
+    static String replayCommand(Path kept) {
+        return Launchers.shell(
+                List.of("glomers", "replay", Launchers.argument(Path.of("").toAbsolutePath(), kept)));
     }
 
     /** @param failed the test that had failed by then, if any */

@@ -16,10 +16,13 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Runs the cells of an experiment and archives them. Cells in virtual time run first, on all cores. Cells on the real
@@ -90,6 +93,7 @@ public final class ExperimentRun {
 
     private void run(List<Cell> cells) {
         try (NodeBuilds builds = new NodeBuilds(writer.directory(), writer::addProvenance, stopSwitch, events)) {
+            builds.reuse(options().known());
             List<Cell> virtual = new ArrayList<>();
             List<Cell> real = new ArrayList<>();
             List<Cell> built = builds.readyFor(engine, cells, fates -> fates.addTo(writer));
@@ -107,7 +111,9 @@ public final class ExperimentRun {
                     (CellTask.isVirtual(cell, engine) ? virtual : real).add(cell);
                 }
             }
-            new CellBatch(cellRun).run(virtual);
+            for (List<Cell> batch : inBatches(virtual)) {
+                new CellBatch(cellRun).run(batch);
+            }
             new CellBatch(cellRun).run(real);
         } catch (InterruptedException e) {
             if (!stopSwitch.isStopped()) {
@@ -115,6 +121,21 @@ public final class ExperimentRun {
                 Thread.currentThread().interrupt();
             }
         }
+    }
+
+    private RunOptions options() {
+        return cellRun.context().options();
+    }
+
+    /** A cell whose test is that of an earlier one waits for a second batch, in which it usually finds the result. */
+    private List<List<Cell>> inBatches(List<Cell> cells) {
+        if (!options().known().givesAnswers() || options().runsTwice()) {
+            return List.of(cells);
+        }
+        Set<List<Object>> tests = new HashSet<>();
+        Map<Boolean, List<Cell>> byNews =
+                cells.stream().collect(Collectors.partitioningBy(cell -> tests.add(CellTask.sameness(cell))));
+        return List.of(byNews.getOrDefault(true, List.of()), byNews.getOrDefault(false, List.of()));
     }
 
     /** Kills the running cells, and starts no others. Returns at once. */

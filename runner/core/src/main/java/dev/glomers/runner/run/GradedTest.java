@@ -68,6 +68,7 @@ record GradedTest(
                         null,
                         null,
                         result.test().faultEffects().all(),
+                        null,
                         null)
                 .withBlame(result.test().areNodesToBlame())
                 .withStatedVerdict(result.stated());

@@ -4,24 +4,18 @@ import dev.glomers.bench.explain.Cost;
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.process.load.MachineLoad;
 import dev.glomers.bench.result.FailureKind;
-import dev.glomers.bench.support.Enumeration;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.runner.archive.CellRecord.ExpectationResult;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CsvText;
 import dev.glomers.runner.archive.Grade;
-import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Expectation;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -52,57 +46,18 @@ public record Grading(CellResult result, List<ExpectationResult> results, Grade 
             CellResult result,
             boolean isDisturbed,
             Function<Expectation, Optional<LoadEffect>> effectOfLoad) {
-        CellStatus status = result.status();
-        boolean isExcused = isDisturbed;
-        List<ExpectationResult> results = new ArrayList<>();
-        List<String> misses = new ArrayList<>();
-        Map<String, List<String>> missing = new LinkedHashMap<>();
-        for (Expectation expectation : expectations) {
-            ExpectationResult checked = check(expectation, result);
-            results.add(checked);
-            boolean isExplained = expectation instanceof Expectation.Verdict verdict
-                    && status != CellStatus.VALID
-                    && status != verdict.expected();
-            if (expectation instanceof Expectation.Figure limit
-                    && !result.metrics().containsKey(checked.metric())) {
-                missing.computeIfAbsent(status.whyIsMissing(limit.of()), why -> new ArrayList<>())
-                        .add(checked.metric());
-            } else if (!checked.met() && !isExplained) {
-                Optional<LoadEffect> effect = effectOfLoad.apply(expectation);
-                isExcused &= effect.map(LoadEffect::isEnough).orElse(true);
-                misses.add(checked.metric() + " is " + checked.found() + ", expected " + checked.expected()
-                        + effect.map(LoadEffect::describe).orElse("") + ".");
-            }
-        }
-        missing.forEach((why, metrics) ->
-                misses.add((metrics.size() == 1 ? "There is no value for " : "There are no values for ")
-                        + Enumeration.and(metrics) + " because " + why + "."));
-
+        List<ExpectationResult> results =
+                expectations.stream().map(each -> check(each, result)).toList();
+        Misses misses = new Misses(expectations, results, result.status(), result::metrics);
+        boolean isExcused = isDisturbed
+                && misses.measured().stream()
+                        .allMatch(each -> effectOfLoad
+                                .apply(each)
+                                .map(LoadEffect::isEnough)
+                                .orElse(true));
         Grade grade = grade(results, result, isExcused);
-        if (grade == Grade.MISSED && status == CellStatus.VALID) {
-            result.test().metrics().costs().stream()
-                    .filter(cost -> expectations.stream()
-                            .anyMatch(each -> !check(each, result).met() && explains(cost, each)))
-                    .forEach(cost -> misses.add(cost.text()));
-        }
-        return new Grading(result, results, grade, misses);
-    }
-
-    private static boolean explains(Cost cost, Expectation missed) {
-        if (!(missed instanceof Expectation.Figure figure)) {
-            return false;
-        }
-        boolean isOfLatency =
-                EnumSet.range(Metric.STABLE_P50, Metric.STABLE_OVER_CUT).contains(figure.of());
-        return switch (cost.subject()) {
-            case ANY -> true;
-            case MESSAGES -> EnumSet.range(Metric.MSGS_PER_OP, Metric.MESSAGES).contains(figure.of());
-            case LATENCY -> isOfLatency;
-            // Wherever a value begins, some node is at least half the longest path away.
-            case DISTANCE ->
-                isOfLatency
-                        && cost.transitMillis() >= figure.limit().bound() * (figure.of() == Metric.STABLE_MAX ? 1 : 2);
-        };
+        List<Cost> costs = grade == Grade.MISSED ? result.test().metrics().costs() : List.of();
+        return new Grading(result, results, grade, misses.sentences(effectOfLoad, costs));
     }
 
     private static ExpectationResult check(Expectation expectation, CellResult result) {
@@ -137,10 +92,17 @@ public record Grading(CellResult result, List<ExpectationResult> results, Grade 
     }
 
     private static Grade grade(List<ExpectationResult> results, CellResult result, boolean isExcused) {
-        if (results.stream().allMatch(ExpectationResult::met)) {
-            return results.isEmpty() ? Grade.NONE : Grade.MET;
+        Grade grade = gradeOf(results);
+        boolean isDisturbed = grade == Grade.MISSED && isExcused && (!hasWrongStatus(results) || result.isLateStart());
+        return isDisturbed ? Grade.DISTURBED : grade;
+    }
+
+    /** The grade of a test that nothing has disturbed. */
+    static Grade gradeOf(List<ExpectationResult> results) {
+        if (results.isEmpty()) {
+            return Grade.NONE;
         }
-        return isExcused && (!hasWrongStatus(results) || result.isLateStart()) ? Grade.DISTURBED : Grade.MISSED;
+        return results.stream().allMatch(ExpectationResult::met) ? Grade.MET : Grade.MISSED;
     }
 
     /** Whether the test has another status than an expectation asks for. */

@@ -25,12 +25,14 @@ import dev.glomers.runner.programs.build.ScriptOutput;
 import dev.glomers.runner.programs.choice.Candidates;
 import dev.glomers.runner.programs.choice.Choice;
 import dev.glomers.runner.programs.choice.NoNode;
+import dev.glomers.runner.programs.choice.ProbeMemory;
 import dev.glomers.runner.programs.choice.Probes;
 import dev.glomers.runner.programs.fate.ProgramFate;
 import dev.glomers.runner.programs.files.UnusableNodeException;
 import dev.glomers.runner.programs.jvm.Jar;
 import dev.glomers.runner.programs.project.BuildFailedException;
 import dev.glomers.runner.programs.project.Projects;
+import dev.glomers.runner.run.identity.KnownResults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,6 +70,7 @@ public final class NodeBuilds implements AutoCloseable {
     /** Whether this command has moved from macOS into a container, while its builds still run outside. */
     private final boolean isInContainer = HostCommands.sharedDirectory().isPresent();
 
+    private KnownResults known = KnownResults.NONE;
     private @Nullable Path scratch;
 
     /** For builds that belong to no run. The directory gets their logs, and the listener throws if one fails. */
@@ -85,6 +88,16 @@ public final class NodeBuilds implements AutoCloseable {
         this.provenance = provenance;
         this.stopSwitch = stopSwitch;
         this.events = events;
+    }
+
+    /** Spares unchanged programs their probes from now on. */
+    public void reuse(KnownResults results) {
+        known = results;
+    }
+
+    /** For the probes of programs in the working tree. */
+    public ProbeMemory probeMemory() {
+        return known.forProbes(Optional.empty());
     }
 
     /** Runs the script of {@code --build} in the current directory. */
@@ -299,6 +312,7 @@ public final class NodeBuilds implements AutoCloseable {
             }
             current.addAll(found.get().startable());
             Probes probes = new Probes(setup.environment(), Optional.of(folder));
+            probes.useMemory(known.forProbes(built.checkout()));
             Choice choice = stopSwitch
                     .get(() -> Choice.ofAll(found.get(), Challenges.of(cells), probes))
                     .narrowed();

@@ -4,17 +4,22 @@ import dev.glomers.bench.check.evidence.VerdictBasis;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.StoredPlan;
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.SearchBudget;
+import dev.glomers.bench.result.TestResult;
+import dev.glomers.bench.session.SessionObserver;
+import dev.glomers.bench.session.output.StoreDetail;
 import dev.glomers.bench.session.output.TestWork;
+import dev.glomers.checkers.history.Op;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Removal;
+import dev.glomers.runner.archive.RunWriter;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.engine.Attempt;
 import dev.glomers.runner.experiment.Cell;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -34,6 +40,9 @@ import java.util.function.Supplier;
 final class RaceSearch {
     private static final String PURPOSE = "search for races";
 
+    /** The requests of a race's test go on for so long after its first anomaly. */
+    private static final int SECONDS_AFTER_ANOMALY = 1;
+
     private final RunContext context;
     private final GradedTest own;
     private final Cell cell;
@@ -43,12 +52,19 @@ final class RaceSearch {
     /** The preemptions of the tests that have reached a verdict. */
     private long preemptions;
 
+    private boolean hasKeptRace;
+
     /**
      * @param test the cell's own test, unless the search has found a race. Its duration includes the search
      * @param basis that of the cell's own test, with the preemptions of the search
      * @param warning about a failure that is no race, about a search that did not end, or that Maelstrom has no such search
+     * @param isRace whether the files of the cell's own test have made room for those of a race
      */
-    record Result(GradedTest test, Optional<VerdictBasis> basis, Optional<CellWarning> warning) {}
+    record Result(GradedTest test, Optional<VerdictBasis> basis, Optional<CellWarning> warning, boolean isRace) {
+        static Result withoutSearch(GradedTest own) {
+            return new Result(own, own.basis(), Optional.empty(), false);
+        }
+    }
 
     /** The engine could not bring a test of the search to its end. */
     private static final class Unfinished extends Exception {
@@ -84,7 +100,7 @@ final class RaceSearch {
 
     /** @param cpuTime the CPU time that the cell has been charged so far */
     Result runIfWanted(Supplier<Duration> cpuTime) throws IOException {
-        return isWanted() ? run(cpuTime) : new Result(own, own.basis(), Optional.empty());
+        return isWanted() ? run(cpuTime) : Result.withoutSearch(own);
     }
 
     private Result run(Supplier<Duration> cpuTime) throws IOException {
@@ -131,7 +147,8 @@ final class RaceSearch {
         return new Result(
                 test.withTimes(own.start(), own.duration().plus(elapsed.get())),
                 own.basis().map(basis -> basis.withPreemptions(preemptions)),
-                warning);
+                warning,
+                hasKeptRace);
     }
 
     private static double seconds(Duration time) {
@@ -191,11 +208,11 @@ final class RaceSearch {
 
     /** Finds out whether the preemptions have caused a failure, and keeps the files that show it. */
     private Result followUp(GradedTest failed) throws IOException, InterruptedException, Unfinished {
-        GradedTest control = rerun(failed, false, work.resolve("control"));
+        GradedTest control = rerun(failed, false, endOf(failed), work.resolve("control"));
         if (control.grading().failure().isFailure()) {
             return result(own, Optional.of(keepOtherFailure(control, failed)));
         }
-        GradedTest stored = rerun(failed, true, work);
+        GradedTest stored = storeOf(failed);
         if (!stored.grading().failure().isFailure()) {
             return result(own, Optional.of(ChallengeRaces.notReproduced(failed.grading())));
         }
@@ -204,24 +221,69 @@ final class RaceSearch {
                 : result(own, Optional.of(keepOtherFailure(stored, stored)));
     }
 
-    /** Runs a test again up to where the budget has ended its requests, and leaves its files in this directory. */
-    private GradedTest rerun(GradedTest test, boolean preempts, Path directory)
+    /** Runs a failed test again with a store. It ends soon after its first anomaly, unless it then passes. */
+    private GradedTest storeOf(GradedTest failed) throws IOException, InterruptedException, Unfinished {
+        double whole = endOf(failed).orElse(failed.task().plan().timeLimitSeconds());
+        OptionalDouble early = failed.result().test().blamed().stream()
+                .flatMapToLong(anomaly -> anomaly.ops().stream().mapToLong(Op::timeNanos).max().stream())
+                .mapToDouble(nanos -> Math.ceil(nanos / 1e9) + SECONDS_AFTER_ANOMALY)
+                .filter(seconds -> seconds < whole)
+                .min();
+        if (early.isPresent()) {
+            GradedTest brief = rerun(failed, true, early, work);
+            if (failed.grading()
+                    .signatures()
+                    .contains(brief.grading().signatures().get(0))) {
+                return brief;
+            }
+            Removal.remove(work);
+        }
+        return rerun(failed, true, endOf(failed), work);
+    }
+
+    /** Where the budget has ended the requests of a test, if it has. */
+    private static OptionalDouble endOf(GradedTest test) {
+        return test.outcome()
+                .plan()
+                .orElse(test.task().plan())
+                .settings()
+                .limits()
+                .windDownSeconds();
+    }
+
+    /** Runs a test again with requests up to this second, and leaves its files in this directory. */
+    private GradedTest rerun(GradedTest test, boolean preempts, OptionalDouble end, Path directory)
             throws IOException, InterruptedException, Unfinished {
-        TestPlan actual = test.outcome().plan().orElse(test.task().plan());
-        OptionalDouble end = actual.settings().limits().windDownSeconds();
         Cell dense = ChallengeRaces.testOf(cell, preempts);
         if (end.isPresent()) {
             dense = dense.withOptions(Map.of(TestOption.WIND_DOWN, Double.toString(end.getAsDouble())));
         }
-        return requireEnded(runTest(dense, actual.seed(), context.newAttempt(dense, directory, PURPOSE)));
+        Attempt attempt = context.newAttempt(dense, directory, PURPOSE);
+        // Finding the preemption that matters takes several more tests, and is left to the shrinker.
+        return requireEnded(runTest(
+                dense,
+                test.task().plan().seed(),
+                preempts ? attempt.withDetail(StoreDetail.OF_RACE) : withStoreOnlyForFailure(attempt, dense)));
+    }
+
+    private static Attempt withStoreOnlyForFailure(Attempt attempt, Cell dense) {
+        Predicate<TestResult> hasPassed = result -> !Grading.of(dense.expectations(), CellResult.of(result))
+                .failure()
+                .isFailure();
+        return attempt.onlyForFailures(new Attempt.Search(hasPassed, () -> false, new SessionObserver() {}));
     }
 
     /** Replaces the cell's files by those of the test with the race, and returns that test as the cell's. */
     private GradedTest keepRace(GradedTest failed) throws IOException {
         Path directory = context.directoryOf(cell);
+        Path aside = Files.createDirectories(RunWriter.ownTestFolder(directory));
         for (String name : WatchedTest.KEPT_FILES) {
-            Removal.remove(directory.resolve(name));
+            if (Files.exists(directory.resolve(name))) {
+                Files.move(directory.resolve(name), aside.resolve(name));
+            }
         }
+        StoredPlan.moved(aside.resolve("store"));
+        hasKeptRace = true;
         new WatchedTest(failed.outcome(), Optional.empty(), Optional.empty())
                 .keepFiles(work.resolve("console.txt"), directory);
         Grading grading = ChallengeRaces.grade(cell, own.result(), failed.result());

@@ -49,6 +49,11 @@ public final class RunIdentities {
         return runningOf(cell).used();
     }
 
+    /** When a cell that has no identity yet began to use files. */
+    Instant startOf(Cell cell) {
+        return runningOf(cell).start();
+    }
+
     private Running runningOf(Cell cell) {
         // This time is compared with those of files, so it cannot come from the run's clock.
         return running.computeIfAbsent(cell.id(), first -> new Running(new UsedFiles(), Instant.now()));
@@ -58,7 +63,15 @@ public final class RunIdentities {
     Optional<CellWarning> write(Cell cell) {
         Running ended = runningOf(cell);
         running.remove(cell.id());
-        Identity identity = identities.of(planned(cell), ended.used(), ended.start());
+        return write(cell, identities.of(planned(cell), ended.used(), ended.start()));
+    }
+
+    /** The same for a test whose known result depends on these paths. */
+    Optional<CellWarning> writeKnown(Cell cell, List<Path> inputs) {
+        return write(cell, identities.ofKnown(planned(cell), inputs));
+    }
+
+    private Optional<CellWarning> write(Cell cell, Identity identity) {
         identity.writeIn(Archive.cellFolder(directory, cell.id()));
         return changedFile(identity)
                 .map(name ->

@@ -1,7 +1,11 @@
 package dev.glomers.runner.run;
 
+import static dev.glomers.bench.support.Copy.copy;
+import static dev.glomers.bench.support.Copy.set;
+
 import dev.glomers.bench.process.SearchBudget;
 import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.run.identity.KnownResults;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -18,6 +22,7 @@ import java.util.TreeMap;
  * @param isFailFast whether the first cell that misses its expectations ends the run
  * @param runsTwice whether every cell runs a second time, and misses its expectations if that run differs
  * @param races where and for how long the run searches for races
+ * @param known the results that need not run again
  */
 public record RunOptions(
         OptionalInt jobs,
@@ -26,11 +31,12 @@ public record RunOptions(
         boolean packsStores,
         boolean isFailFast,
         boolean runsTwice,
-        Races races) {
+        Races races,
+        KnownResults known) {
     /** The usual pause before the first retry of a cell. */
     public static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
 
-    /** The defaults of {@code glomers run}. */
+    /** The defaults of {@code glomers run}, without an archive of known results. */
     public RunOptions() {
         this(
                 OptionalInt.empty(),
@@ -39,44 +45,44 @@ public record RunOptions(
                 true,
                 false,
                 false,
-                new Races(Set.of(), Optional.empty()));
+                new Races(Set.of(), Optional.empty()),
+                KnownResults.NONE);
     }
 
     public RunOptions withJobs(OptionalInt number) {
-        return new RunOptions(number, retries, failsDisturbed, packsStores, isFailFast, runsTwice, races);
+        return copy(this, set(RunOptions::jobs).to(number));
     }
 
     public RunOptions withRetries(int count, Duration firstPause) {
-        return new RunOptions(
-                jobs, new Retries(count, firstPause), failsDisturbed, packsStores, isFailFast, runsTwice, races);
+        return copy(this, set(RunOptions::retries).to(new Retries(count, firstPause)));
     }
 
     public RunOptions withFailsDisturbed(boolean fails) {
-        return new RunOptions(jobs, retries, fails, packsStores, isFailFast, runsTwice, races);
+        return copy(this, set(RunOptions::failsDisturbed).to(fails));
     }
 
     public RunOptions withPacking(boolean packs) {
-        return new RunOptions(jobs, retries, failsDisturbed, packs, isFailFast, runsTwice, races);
+        return copy(this, set(RunOptions::packsStores).to(packs));
     }
 
     public RunOptions withFailFast(boolean stops) {
-        return new RunOptions(jobs, retries, failsDisturbed, packsStores, stops, runsTwice, races);
+        return copy(this, set(RunOptions::isFailFast).to(stops));
     }
 
     public RunOptions withTwice(boolean twice) {
-        return new RunOptions(jobs, retries, failsDisturbed, packsStores, isFailFast, twice, races);
+        return copy(this, set(RunOptions::runsTwice).to(twice));
     }
 
     public RunOptions withRaceTests(Set<String> cells) {
-        return withRaces(new Races(cells, races.budget()));
+        return copy(this, set(RunOptions::races).to(new Races(cells, races.budget())));
     }
 
     public RunOptions withRaceBudget(Optional<SearchBudget> budget) {
-        return withRaces(new Races(races.cells(), budget));
+        return copy(this, set(RunOptions::races).to(new Races(races.cells(), budget)));
     }
 
-    private RunOptions withRaces(Races other) {
-        return new RunOptions(jobs, retries, failsDisturbed, packsStores, isFailFast, runsTwice, other);
+    public RunOptions reusing(KnownResults results) {
+        return copy(this, set(RunOptions::known).to(results));
     }
 
     /** The flags that can change the result of any test, with their values, unless these are the defaults. */

@@ -68,6 +68,15 @@ public enum Strictness {
         };
     }
 
+    /** The reason that a test would have if it missed a limit, and that it has not otherwise. */
+    static Optional<Strictness> ofMissedLimit(Grading grading) {
+        TestResult test = grading.result().test();
+        return Optional.of(LIMIT)
+                .filter(any -> grading.result().status() == CellStatus.VALID
+                        && !grading.hasWrongStatus()
+                        && test.isAcceptedByMaelstrom());
+    }
+
     /** Whether responses came too late, and the requests to services took as long as the first timeouts together. */
     private static boolean mayBeLateByHops(TestResult test) {
         boolean isLate = test.warnings().stream()

@@ -1,28 +1,40 @@
 package dev.glomers.runner.run;
 
 import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.process.cache.UsedFiles;
 import dev.glomers.runner.archive.CellWarning;
+import dev.glomers.runner.archive.Reuse;
 import dev.glomers.runner.engine.Attempt;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.run.identity.KnownResults;
+import dev.glomers.runner.run.identity.Question;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.commons.io.FileUtils;
 import org.apache.commons.io.function.Uncheck;
 
 /**
  * Runs tests on an engine, several at a time, each in a temporary directory. Hunts, tuning and bisecting use it. It
- * archives nothing.
+ * archives no test.
  */
 public final class TestPool implements AutoCloseable {
     private final Engine engine;
@@ -32,14 +44,30 @@ public final class TestPool implements AutoCloseable {
     private final ExecutorService threads;
     private final StopSwitch stopSwitch = new StopSwitch();
     private final Path scratch = ScratchDirectory.create();
+    private final KnownResults known;
+
+    /** What the tests of each thread depend on, while it is in {@link #findOrRun}. */
+    private final Map<Thread, UsedFiles> recordings = new ConcurrentHashMap<>();
+
+    private final Instant opened = Instant.now();
+    /** When the tests ran whose summaries were known. */
+    private final List<Instant> reused = new CopyOnWriteArrayList<>();
+
+    private final AtomicLong ran = new AtomicLong();
     private Optional<RunIdentities> identities = Optional.empty();
 
+    /** Every test runs. */
     public TestPool(Engine engine, OptionalInt jobs) {
+        this(engine, jobs, KnownResults.NONE);
+    }
+
+    public TestPool(Engine engine, OptionalInt jobs, KnownResults known) {
         this.engine = engine;
         this.jobs = jobs;
         this.width = jobs.orElseGet(engine::cores);
         this.turns = new HarnessTurns(width);
         this.threads = Executors.newFixedThreadPool(width);
+        this.known = known;
     }
 
     public Engine engine() {
@@ -57,7 +85,9 @@ public final class TestPool implements AutoCloseable {
 
     /** Builds nodes in a directory of this pool. {@link #stop} also stops these builds. */
     public NodeBuilds newBuilds() {
-        return new NodeBuilds(newDirectory(), facts -> {}, stopSwitch, event -> {});
+        NodeBuilds builds = new NodeBuilds(newDirectory(), facts -> {}, stopSwitch, event -> {});
+        builds.reuse(known);
+        return builds;
     }
 
     /** Runs tasks, several at a time. They begin in this order, and their results have the same order. */
@@ -84,6 +114,58 @@ public final class TestPool implements AutoCloseable {
         }
     }
 
+    /** What a search keeps of a test. */
+    public interface Summary {
+        /** When the test ran. */
+        Instant start();
+    }
+
+    /**
+     * The known summary of a test with the cell's expectations, or else that of a task which runs the test on this thread.
+     *
+     * @param isSettled whether a new summary may be kept, as far as the caller knows
+     */
+    public <T extends Record & Summary> T findOrRun(
+            Cell cell, PreparedTest test, Class<T> type, InDirectory<T> task, Predicate<T> isSettled)
+            throws InterruptedException {
+        Instant asked = Instant.now();
+        Optional<Question> question = CellTask.question(cell, test, engine).filter(any -> known.keepsAnswers());
+        T summary = question.isEmpty()
+                ? inDirectory(task)
+                : known.findOrRun(
+                                question.get().and(cell.expectations()),
+                                type,
+                                used -> Optional.of(recording(used, task, isSettled)))
+                        .orElseThrow();
+        if (summary.start().isBefore(asked)) {
+            reused.add(summary.start());
+        } else {
+            ran.incrementAndGet();
+        }
+        return summary;
+    }
+
+    private <T> T recording(UsedFiles used, InDirectory<T> task, Predicate<T> isSettled) throws InterruptedException {
+        recordings.put(Thread.currentThread(), used);
+        try {
+            T summary = inDirectory(task);
+            if (isStopped() || !isSettled.test(summary)) {
+                used.noteChance();
+            }
+            return summary;
+        } finally {
+            recordings.remove(Thread.currentThread());
+        }
+    }
+
+    /** How many of the tests of {@link #findOrRun} were known. */
+    public Reuse reuse() {
+        Map<Boolean, List<Instant>> byAge = reused.stream().collect(Collectors.partitioningBy(opened::isAfter));
+        List<Instant> earlier = byAge.getOrDefault(true, List.of());
+        Instant since = earlier.stream().max(Comparator.naturalOrder()).orElse(opened);
+        return new Reuse(ran.get(), earlier.size(), since, reused.size() - earlier.size());
+    }
+
     /** A new directory, which is removed when this is closed. */
     private Path newDirectory() {
         return Uncheck.get(
@@ -92,7 +174,9 @@ public final class TestPool implements AutoCloseable {
     }
 
     /** Runs a test as soon as the machine has room for it. */
-    public WatchedTest run(Cell cell, PreparedTest task, Attempt attempt) throws InterruptedException {
+    public WatchedTest run(Cell cell, PreparedTest task, Attempt planned) throws InterruptedException {
+        UsedFiles used = recordings.get(Thread.currentThread());
+        Attempt attempt = used == null ? planned : planned.addingUsedFilesTo(used);
         try (HarnessTurns.Turn turn = turns.ofCell(CpuShare.of(cell, engine, jobs))) {
             return stopSwitch.get(() -> {
                 turn.begin();

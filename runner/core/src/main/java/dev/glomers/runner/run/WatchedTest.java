@@ -7,9 +7,11 @@ import dev.glomers.bench.jepsen.StorePictures;
 import dev.glomers.bench.jepsen.TestContext;
 import dev.glomers.bench.jepsen.TracerReport;
 import dev.glomers.bench.plan.TestOption;
+import dev.glomers.bench.process.cache.UsedFiles;
 import dev.glomers.bench.process.load.LoadMonitor;
 import dev.glomers.bench.process.load.MachineLoad;
 import dev.glomers.bench.session.output.UnfinishedTest;
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.runner.archive.CellDirectory;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning;
@@ -45,6 +47,28 @@ public record WatchedTest(HarnessOutcome outcome, Optional<MachineLoad> conditio
     private static final double CLOCK_LAG_QUANTILE = 0.99;
 
     static WatchedTest run(Engine engine, PreparedTest task, Attempt attempt) throws InterruptedException {
+        WatchedTest test = watch(engine, task, attempt);
+        if (!test.isDecidedByInputs(engine, task)) {
+            attempt.used().ifPresent(UsedFiles::noteChance);
+        }
+        return test;
+    }
+
+    /** False if the test has not ended by itself, or has left virtual time for a moment. */
+    private boolean isDecidedByInputs(Engine engine, PreparedTest task) {
+        if (outcome instanceof HarnessOutcome.Completed completed) {
+            return completed.result().isReplayable()
+                    && completed.result().warnings().stream()
+                            .noneMatch(warning -> warning.kind() == Warning.Kind.OUT_OF_MEMORY);
+        }
+        boolean hasStayedVirtual = engine.isTraced()
+                ? traced.filter(report -> report.guesses(task.plan().timeLimitSeconds()) == 0)
+                        .isPresent()
+                : engine.isVirtual(task.plan().hasProcesses());
+        return outcome instanceof HarnessOutcome.Ended && hasStayedVirtual;
+    }
+
+    private static WatchedTest watch(Engine engine, PreparedTest task, Attempt attempt) throws InterruptedException {
         if (engine.isVirtual(task.plan().hasProcesses()) || engine.isTraced() || !engine.runsHere()) {
             HarnessOutcome outcome = engine.run(task, attempt);
             return new WatchedTest(outcome, Optional.empty(), engine.traced(task, attempt.directory()));

@@ -174,6 +174,7 @@ public final class SampleCells {
                         null,
                         null,
                         List.of(),
+                        null,
                         null)
                 .withBlame(areNodesToBlame);
     }

@@ -9,6 +9,7 @@ import dev.glomers.runner.experiment.ExperimentReader.ReadResult;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class OwnNodesTest {
@@ -44,14 +45,13 @@ final class OwnNodesTest {
     }
 
     @Test
-    void oneNodeRunsEveryTestOnce() {
+    void oneNodeGetsEveryTest() {
         OwnNodes own = suite(new OwnNodes.Replacement("", MINE));
 
-        assertEquals(List.of("1-echo", "3a-single-node", "3d-efficient", "3e-efficient", "30-more"), ids(own));
         assertEquals(
-                List.of("skipped, because with your node it repeats another test: "
-                        + "3d-efficient-flood (as 3d-efficient)"),
-                own.leftOut(cell -> true));
+                List.of("1-echo", "3a-single-node", "3d-efficient", "3d-efficient-flood", "3e-efficient", "30-more"),
+                ids(own));
+        assertEquals(Optional.empty(), own.leftOut(cell -> true));
         Cell cell = own.experiment().cells().get(2);
         assertEquals(new NodeSpec.Command(MINE, List.of()), cell.node());
         assertEquals(Map.of("command", "node", "node-count", "25", "workload", "broadcast"), cell.parameters());
@@ -88,13 +88,13 @@ final class OwnNodesTest {
     void aChallengeWithoutANodeIsLeftOut() {
         OwnNodes own = suite(new OwnNodes.Replacement("3", MINE));
 
-        assertEquals(List.of("3a-single-node", "3d-efficient", "3e-efficient"), ids(own));
+        assertEquals(List.of("3a-single-node", "3d-efficient", "3d-efficient-flood", "3e-efficient"), ids(own));
         assertEquals(
                 "skipped, because there is no --node for them: 1-echo, 30-more",
-                own.leftOut(cell -> true).get(0));
+                own.leftOut(cell -> true).orElseThrow());
         assertEquals(
-                List.of("skipped, because there is no --node for it: 1-echo"), own.leftOut(cell -> cell.isOf("1")));
-        assertEquals(List.of(), own.leftOut(cell -> cell.isOf("3a")));
+                Optional.of("skipped, because there is no --node for it: 1-echo"), own.leftOut(cell -> cell.isOf("1")));
+        assertEquals(Optional.empty(), own.leftOut(cell -> cell.isOf("3a")));
     }
 
     @Test
@@ -110,7 +110,7 @@ final class OwnNodesTest {
         List<Path> nodes = own.experiment().cells().stream()
                 .map(cell -> ((NodeSpec.Command) cell.node()).executable())
                 .toList();
-        assertEquals(List.of(MINE, last, other, last, MINE), nodes);
+        assertEquals(List.of(MINE, last, other, other, last, MINE), nodes);
     }
 
     @Test
@@ -132,7 +132,7 @@ final class OwnNodesTest {
                         "node-count=25,repeat=1",
                         "node-count=25,repeat=2"),
                 ids(own));
-        assertEquals(List.of(), own.leftOut(cell -> true));
+        assertEquals(Optional.empty(), own.leftOut(cell -> true));
 
         OwnNodes one = OwnNodes.in(experiment("""
             question: q

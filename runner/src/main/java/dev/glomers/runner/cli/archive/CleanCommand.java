@@ -13,6 +13,7 @@ import dev.glomers.runner.archive.Baselines;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.HuntRecord;
+import dev.glomers.runner.archive.KnownFiles;
 import dev.glomers.runner.archive.PackedStore;
 import dev.glomers.runner.archive.Removal;
 import dev.glomers.runner.archive.Retention;
@@ -236,6 +237,7 @@ public final class CleanCommand extends ArchiveCommand {
         }
         removeIfConfirmed(Plural.of(runs.size(), "run"), total, () -> {
             runs.forEach(archive.open()::remove);
+            new KnownFiles(archive.open()).removeOlderThanAllRuns();
             ArchiveReport.write(archive.open());
         });
     }

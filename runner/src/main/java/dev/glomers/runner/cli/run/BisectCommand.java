@@ -19,6 +19,8 @@ import dev.glomers.runner.search.bisect.Bisection;
 import dev.glomers.runner.search.bisect.Revisions;
 import dev.glomers.runner.support.UserError;
 import java.time.Duration;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -29,6 +31,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(name = "bisect", description = """
@@ -76,6 +79,9 @@ public final class BisectCommand extends SearchCommand {
             description = "Test each revision with at most this many seeds." + DEFAULT)
     private int seeds = 100;
 
+    @Mixin
+    private FreshOption fresh = new FreshOption();
+
     @Override
     protected ExitCode run() throws InterruptedException {
         UserError.require(seeds > 0, "--seeds", seeds, "1 or more");
@@ -100,12 +106,16 @@ public final class BisectCommand extends SearchCommand {
         try (EngineChoice.Chosen chosen = choose(experiment)) {
             terminal().title(experiment.question());
             terminal().text("Tests run on " + chosen.describe());
-            TestPool tests = new TestPool(chosen.engine(), jobs);
+            TestPool tests = new TestPool(chosen.engine(), jobs, fresh.in(archive.open()));
             BisectScreen screen = new BisectScreen(terminal(), revisions, realClockTest(experiment, chosen.engine()));
             Bisection bisection = new Bisection(nodes, revisions, tests, seeds, screen);
             return ShutdownGuard.during(tests::stop, () -> {
                 try (tests) {
-                    return screen.finish(bisection.run(), rerun);
+                    Bisection.Conclusion conclusion = bisection.run();
+                    tests.reuse()
+                            .sentences(ZonedDateTime.now(ZoneId.systemDefault()))
+                            .ifPresent(terminal()::text);
+                    return screen.finish(conclusion, rerun);
                 } catch (InterruptedException e) {
                     terminal().println("Stopped.");
                     return ExitCode.MISSED;

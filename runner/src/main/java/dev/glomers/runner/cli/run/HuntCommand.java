@@ -157,7 +157,7 @@ public final class HuntCommand extends SearchCommand {
         ExperimentArgument.warnOfNew(experiment, own.experiment(), this);
         try (EngineChoice.Chosen chosen = choose(experiment)) {
             terminal().title(experiment.question());
-            own.leftOut(selection::picks).forEach(terminal()::text);
+            own.leftOut(selection::picks).ifPresent(terminal()::text);
             if (control.isAlone()) {
                 return control.runAlone(chosen.engine(), cells, terminal());
             }

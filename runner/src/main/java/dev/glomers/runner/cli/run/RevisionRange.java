@@ -15,6 +15,7 @@ import java.io.Writer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -30,6 +31,13 @@ record RevisionRange(GlomersCommand caller, String range, NodeInGit node) {
     /** These name one run, or one file that each run would overwrite. */
     private static final List<String> FLAGS_OF_ONE_RUN =
             List.of("--resume", "--junit", "--summary", "--shard", "--log-format");
+
+    private static final AtomicBoolean IS_RUNNING = new AtomicBoolean();
+
+    /** Whether this is the run of one commit of a range. Nobody sees its screen, so it must not ask a question. */
+    static boolean isRunning() {
+        return IS_RUNNING.get();
+    }
 
     static boolean isRange(String revision) {
         return revision.contains(DOTS);
@@ -54,7 +62,7 @@ record RevisionRange(GlomersCommand caller, String range, NodeInGit node) {
         for (String commit : commits) {
             List<String> arguments = argumentsFor(commit);
             ProcessArguments.set(arguments);
-            ExitCode code = execute(arguments, new PrintWriter(Writer.nullWriter()));
+            ExitCode code = runUnseen(arguments);
             if (code != ExitCode.MET && code != ExitCode.MISSED && code != ExitCode.NOT_JUDGED) {
                 return code;
             }
@@ -97,11 +105,16 @@ record RevisionRange(GlomersCommand caller, String range, NodeInGit node) {
         List<String> arguments = new ArrayList<>(arguments());
         arguments.replaceAll(
                 word -> word.equals(range) ? commit : word.equals(FLAG + "=" + range) ? FLAG + "=" + commit : word);
-        // Nobody would see the question whether to resume an unfinished run.
-        if (!has("--fresh")) {
-            arguments.add(1, "--fresh");
-        }
         return arguments;
+    }
+
+    private ExitCode runUnseen(List<String> arguments) {
+        IS_RUNNING.set(true);
+        try {
+            return execute(arguments, new PrintWriter(Writer.nullWriter()));
+        } finally {
+            IS_RUNNING.set(false);
+        }
     }
 
     private ExitCode execute(List<String> arguments, PrintWriter out) {

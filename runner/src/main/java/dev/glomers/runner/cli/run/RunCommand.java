@@ -128,8 +128,8 @@ public final class RunCommand extends ArchiveCommand {
     @Mixin
     private ResumeOption resume = new ResumeOption();
 
-    @Option(names = "--fresh", description = "Start a new run without asking whether to resume an unfinished one.")
-    private boolean isFresh;
+    @Mixin
+    private FreshOption fresh = new FreshOption();
 
     @Mixin
     private ShardOption shards = new ShardOption();
@@ -246,12 +246,15 @@ public final class RunCommand extends ArchiveCommand {
     }
 
     private ExitCode planAndRun() {
-        RunOptions options = flags.options();
-        UserError.require(!isFresh || !resume.isGiven(), "--fresh", "--resume beside it", "one of them, or none");
+        RunOptions options = flags.options().reusing(fresh.in(archive.open()));
+        UserError.require(
+                !fresh.isGiven() || !resume.isGiven(), "--fresh", "--resume beside it", "one of them, or none");
         OverrideFlags overrides = OverrideFlags.of(spec(), isQuick);
         ci.check();
         if (revision == null && !isDryRun) {
-            node.buildWith(newBuilds(this::continueAfterFailedBuild));
+            NodeBuilds builds = newBuilds(this::continueAfterFailedBuild);
+            builds.reuse(options.known());
+            node.buildWith(builds);
         }
 
         Experiment read =
@@ -289,7 +292,7 @@ public final class RunCommand extends ArchiveCommand {
             if (options.runsTwice()) {
                 requireVirtualTime(cells, chosen.engine());
             }
-            List<String> leftOut = own.leftOut(selection::picks);
+            Optional<String> leftOut = own.leftOut(selection::picks);
             List<String> missing = engineChoice.missingLanguages(chosen, cells);
             Set<String> raceTested = ChallengeRaces.chooseCells(experiment, chosen.engine());
             if (isDryRun) {
@@ -304,7 +307,7 @@ public final class RunCommand extends ArchiveCommand {
             terminal().text(part.describe(chosen));
             faults.describe(cells).ifPresent(terminal()::text);
             MachineChecks.warn(chosen.engine(), cells, archive.folder(), terminal());
-            leftOut.forEach(terminal()::text);
+            leftOut.ifPresent(terminal()::text);
             engineChoice.warning(chosen).ifPresent(this::printAside);
             missing.forEach(this::printAside);
             NewRun planned =
@@ -332,7 +335,8 @@ public final class RunCommand extends ArchiveCommand {
         if (extension.isGiven()) {
             archived = Optional.of(choice.of(extension));
         } else {
-            archived = isFresh || resume.isGiven() ? choice.of(resume, repeats != null) : choice.offered(this);
+            boolean asks = !fresh.isGiven() && !resume.isGiven() && !RevisionRange.isRunning();
+            archived = asks ? choice.offered(this) : choice.of(resume, repeats != null);
         }
         return archived.map(run -> continuation.open(run, terminal()))
                 .orElseGet(() -> new Continuation.Opened(
@@ -413,14 +417,15 @@ public final class RunCommand extends ArchiveCommand {
                 name, Revisions.commit("--revision", extension.commitOf(its).orElse(name), its));
     }
 
-    private void printPlan(ShardOption.Part part, EngineChoice.Chosen chosen, List<String> leftOut, OptionalInt jobs) {
+    private void printPlan(
+            ShardOption.Part part, EngineChoice.Chosen chosen, Optional<String> leftOut, OptionalInt jobs) {
         Terminal terminal = terminal();
         Engine engine = chosen.engine();
         List<Cell> cells = part.cells();
         cells.forEach(cell -> print(cell, engine));
         terminal.println();
         terminal.text(part.describe(chosen));
-        leftOut.forEach(terminal::text);
+        leftOut.ifPresent(terminal::text);
         for (NodeSetup node : NodeSetup.toBuild(cells)) {
             terminal.println(Terminal.printable("Before them, " + node.node() + " is built: "
                     + node.build().orElseThrow().describe() + " (in " + node.folder() + ")"));
@@ -532,7 +537,7 @@ public final class RunCommand extends ArchiveCommand {
         if (verbose.isOn()) {
             screen.printVerbose();
         } else if (!progressOption.isJson()) {
-            screen.print(leavesFailures ? Map.of() : shrink.firstFailureOf(run, terminal()));
+            screen.print(leavesFailures ? Optional.empty() : shrink.firstFailureOf(run, terminal(), options.known()));
         }
         if (options.runsTwice()) {
             screen.printSecondRuns();

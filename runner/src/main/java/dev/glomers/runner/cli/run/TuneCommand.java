@@ -26,14 +26,18 @@ import dev.glomers.runner.experiment.Tunable;
 import dev.glomers.runner.report.Reports;
 import dev.glomers.runner.report.analysis.TunedRun;
 import dev.glomers.runner.run.ExperimentRun;
+import dev.glomers.runner.run.NodeBuilds;
 import dev.glomers.runner.run.RunEvent.CellEnded;
 import dev.glomers.runner.run.RunOptions;
 import dev.glomers.runner.run.TestPool;
+import dev.glomers.runner.run.identity.KnownResults;
 import dev.glomers.runner.search.tune.Tuning;
 import dev.glomers.runner.support.TextTable;
 import dev.glomers.runner.support.UserError;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -44,6 +48,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(name = "tune", description = """
@@ -85,6 +90,11 @@ public final class TuneCommand extends SearchCommand {
     @Option(names = "--seed", paramLabel = "N", description = "Set the seed of the search." + DEFAULT)
     private long seed = 0;
 
+    @Mixin
+    private FreshOption fresh = new FreshOption();
+
+    private KnownResults known = KnownResults.NONE;
+
     @Override
     protected ExitCode run() {
         Metric cost = cost();
@@ -93,7 +103,10 @@ public final class TuneCommand extends SearchCommand {
         UserError.require(check > 0 && check <= 100, "--check", check, "1 to 100");
         UserError.require(seed >= 0 && seed <= Integer.MAX_VALUE, "--seed", seed, "0 to " + Integer.MAX_VALUE);
         OptionalInt jobs = jobs();
-        node.buildWith(newBuilds());
+        known = fresh.in(archive.open());
+        NodeBuilds builds = newBuilds();
+        builds.reuse(known);
+        node.buildWith(builds);
         Experiment own = node.in(experimentArgument.read(this, node), selection, NodeDirectory.printer(terminal()))
                 .experiment();
         ExperimentArgument.warnOfNew(IdleOptions.in(own), own, this);
@@ -152,7 +165,7 @@ public final class TuneCommand extends SearchCommand {
         terminal().title(question);
         terminal().text("Tests run on " + chosen.describe());
         BarLine line = new BarLine(terminal());
-        TestPool tests = new TestPool(chosen.engine(), jobs);
+        TestPool tests = new TestPool(chosen.engine(), jobs, known);
         Tuning tuning = new Tuning(
                 cell, cost, new Tuning.Plan(trials, seeds, check, seed), tests, line.counter(" in the search"));
         List<Cell> found = ShutdownGuard.during(tests::stop, () -> {
@@ -166,6 +179,7 @@ public final class TuneCommand extends SearchCommand {
         });
         line.clear();
         terminal().text("Tried " + tuning.describe() + ".");
+        tests.reuse().sentences(ZonedDateTime.now(ZoneId.systemDefault())).ifPresent(terminal()::text);
         String name = experiment.name() + (cell.name().isEmpty() ? "" : "-" + cell.name()) + "-tune";
         Experiment settings = experiment.with(DirectoryName.of(name), question, found);
         return check(new NewRun(settings, null, chosen, 0, "", ProcessArguments.get()), cost, jobs, line);
@@ -178,7 +192,7 @@ public final class TuneCommand extends SearchCommand {
                 planned.chosen().engine(),
                 writer,
                 0,
-                new RunOptions().withJobs(jobs),
+                new RunOptions().withJobs(jobs).reusing(known),
                 event -> {
                     if (event instanceof CellEnded) {
                         count.run();

@@ -72,6 +72,9 @@ public final class WatchCommand extends ArchiveCommand {
     @Mixin
     private EngineChoice engineChoice = new EngineChoice();
 
+    @Mixin
+    private FreshOption fresh = new FreshOption();
+
     private EngineChoice.@Nullable Chosen chosen;
 
     @Option(
@@ -100,7 +103,8 @@ public final class WatchCommand extends ArchiveCommand {
                         node.named(read))
                 : SourceFiles.in(Path.of(""), skipped());
         WatchScreen screen = new WatchScreen(terminal(), String.join(" ", nodes));
-        WatchLoop loop = new WatchLoop(builds -> plan(node, builds, screen), files, archive.open(), screen);
+        WatchLoop loop = new WatchLoop(
+                builds -> plan(node, builds, screen), files, archive.open(), screen, fresh.in(archive.open()));
         return ShutdownGuard.during(loop::stop, () -> {
             try {
                 loop.run();

@@ -19,6 +19,7 @@ import dev.glomers.runner.run.RunEvent.CellEnded;
 import dev.glomers.runner.run.RunOptions;
 import dev.glomers.runner.run.ScratchDirectory;
 import dev.glomers.runner.run.SourceFiles;
+import dev.glomers.runner.run.identity.KnownResults;
 import dev.glomers.runner.support.UserError;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -40,6 +41,7 @@ final class WatchLoop {
     private final SourceFiles files;
     private final Archive archive;
     private final WatchScreen screen;
+    private final KnownResults known;
     /** The cells that failed last, which the next round tests first. */
     private final Set<String> failed = new TreeSet<>();
     /** The newest complete round. */
@@ -55,11 +57,17 @@ final class WatchLoop {
     private Runnable stopRound = () -> {};
 
     /** @param plan builds and reads the nodes, and may throw a {@link UserError} */
-    WatchLoop(Function<NodeBuilds, NewRun> plan, SourceFiles files, Archive archive, WatchScreen screen) {
+    WatchLoop(
+            Function<NodeBuilds, NewRun> plan,
+            SourceFiles files,
+            Archive archive,
+            WatchScreen screen,
+            KnownResults known) {
         this.plan = plan;
         this.files = files;
         this.archive = archive;
         this.screen = screen;
+        this.known = known;
     }
 
     /** Returns after {@link #stop}. */
@@ -125,6 +133,7 @@ final class WatchLoop {
     private void round() {
         Path logs = ScratchDirectory.create();
         try (NodeBuilds builds = new NodeBuilds(logs, this::showBuild)) {
+            builds.reuse(known);
             if (stopWith(builds::stop)) {
                 test(plan.apply(builds));
             }
@@ -167,7 +176,7 @@ final class WatchLoop {
                     planned.chosen().engine(),
                     writer,
                     planned.seed(),
-                    new RunOptions().withPacking(false),
+                    new RunOptions().withPacking(false).reusing(known),
                     event -> {
                         if (event instanceof CellEnded ended && ended.outcome() == Outcome.PASSED) {
                             failed.remove(ended.cell());

@@ -3,6 +3,7 @@ package dev.glomers.runner.cli.run;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.FileToRead;
 import dev.glomers.runner.archive.Outcome;
+import dev.glomers.runner.archive.Reuse;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;
@@ -16,6 +17,8 @@ import dev.glomers.runner.run.SourceFiles;
 import dev.glomers.runner.support.DisplayWidth;
 import java.nio.file.Path;
 import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -150,7 +155,10 @@ final class WatchScreen {
                         .map(text -> name(cell.id()) + ": warning: " + Terminal.printable(text)))
                 .findFirst()
                 .orElse("");
-        basis = hasFailures() ? "" : RunScreen.basis(run).orElse("");
+        basis = Stream.concat(
+                        Reuse.of(run).sentences(ZonedDateTime.now(ZoneId.systemDefault())).stream(),
+                        RunScreen.basis(run).filter(any -> !hasFailures()).stream())
+                .collect(Collectors.joining(" "));
         showEnd("");
     }
 

@@ -23,6 +23,7 @@ import dev.glomers.runner.programs.choice.Candidate;
 import dev.glomers.runner.programs.choice.Candidates;
 import dev.glomers.runner.programs.choice.Challenge;
 import dev.glomers.runner.programs.choice.Choice;
+import dev.glomers.runner.programs.choice.ProbeMemory;
 import dev.glomers.runner.programs.choice.Probes;
 import dev.glomers.runner.programs.fate.ProgramFate;
 import dev.glomers.runner.programs.files.UnusableNodeException;
@@ -150,7 +151,9 @@ public final class NodeOption {
      * @param selection the cells for which a directory is searched
      * @param out takes lines about what is found in a directory
      */
-    public ChosenNodes choose(Experiment experiment, CellSelection selection, Consumer<String> out) {
+    public ChosenNodes choose(Experiment written, CellSelection selection, Consumer<String> out) {
+        Experiment experiment = nodes.isEmpty() ? written : OwnNodes.withSharedSeeds(written);
+        probes.useMemory(builds == null ? ProbeMemory.NONE : builds.probeMemory());
         choosesVariables = experiment.cells().stream().anyMatch(Cell::choosesVariables);
         if (nodes.isEmpty()) {
             warnOfBuildWithoutVariables(experiment.cells(), out);

@@ -23,6 +23,7 @@ import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.PackedCells;
 import dev.glomers.runner.archive.ProgramFates;
 import dev.glomers.runner.archive.ReplayRecord;
+import dev.glomers.runner.archive.Reuse;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.Terminal;
@@ -38,6 +39,8 @@ import dev.glomers.runner.report.command.TestHints;
 import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.report.format.StatusMark;
 import java.nio.file.Path;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -62,8 +65,7 @@ public record RunScreen(Terminal terminal, Run run) {
     private static final int MAX_EXPLAINED = 3;
     private static final int MAX_NAMED = 12;
 
-    /** @param scenarios of the tests that were shrunk, by their ids */
-    public void print(Map<String, Scenario> scenarios) {
+    public void print(Optional<Diagnosis> diagnosis) {
         List<String> question =
                 terminal.linesOf(part -> part.title(run.manifest().question()));
         List<String> ending = terminal.linesOf(part -> new RunScreen(part, run).printEnding());
@@ -74,7 +76,7 @@ public record RunScreen(Terminal terminal, Run run) {
         boolean isAnswerLast = isAnswerLast() || hasComparison();
         if (isAnswerLast && run.cells().stream().anyMatch(RunScreen::hasProblem)) {
             terminal.println();
-            printFailures(scenarios);
+            printFailures(diagnosis);
         }
         if (spare > 1 || isAnswerLast) {
             terminal.println();
@@ -85,7 +87,7 @@ public record RunScreen(Terminal terminal, Run run) {
             terminal.println();
         }
         if (!isAnswerLast) {
-            printFailures(scenarios);
+            printFailures(diagnosis);
         }
         ending.forEach(terminal::println);
     }
@@ -111,6 +113,7 @@ public record RunScreen(Terminal terminal, Run run) {
         printStrictness();
         printLoad();
         FateLines.print(terminal, run);
+        printReuse();
         basis(run).ifPresent(terminal::text);
         terminal.text(verdict(), style(ExitCode.of(run)));
     }
@@ -210,7 +213,7 @@ public record RunScreen(Terminal terminal, Run run) {
     }
 
     /** Tells each cause once. The different kinds of failure get the full explanations. */
-    private void printFailures(Map<String, Scenario> scenarios) {
+    private void printFailures(Optional<Diagnosis> diagnosis) {
         List<CellRecord> failed =
                 run.cells().stream().filter(RunScreen::hasProblem).toList();
         List<String> programs = Axes.ofPrograms(failed);
@@ -231,11 +234,13 @@ public record RunScreen(Terminal terminal, Run run) {
         int named = 0;
         for (List<CellRecord> alike : causes.subList(0, Math.min(MAX_NAMED, causes.size()))) {
             CellRecord cell = alike.stream()
-                    .filter(it -> scenarios.containsKey(it.id()))
+                    .filter(it -> diagnosis
+                            .filter(found -> found.cell().equals(it.id()))
+                            .isPresent())
                     .findFirst()
                     .orElse(alike.get(0));
-            Scenario scenario = scenarios.get(cell.id());
-            if (scenario != null || causes.indexOf(alike) < MAX_EXPLAINED) {
+            Optional<Diagnosis> own = diagnosis.filter(found -> found.cell().equals(cell.id()));
+            if (own.isPresent() || causes.indexOf(alike) < MAX_EXPLAINED) {
                 printRemarks(cell);
             } else {
                 terminal.remark(
@@ -243,10 +248,7 @@ public record RunScreen(Terminal terminal, Run run) {
                         Style.BAD,
                         FileToRead.withoutLogs(cell.explanation()).split("\n", 2)[0]);
             }
-            if (scenario != null) {
-                terminal.detail("The failure shrinks to:");
-                ScenarioLines.print(terminal, scenario);
-            }
+            own.ifPresent(this::printDiagnosis);
             if (alike.size() > 1) {
                 List<String> others = alike.stream()
                         .filter(it -> !it.equals(cell))
@@ -258,6 +260,16 @@ public record RunScreen(Terminal terminal, Run run) {
             named += alike.size();
         }
         SummaryTable.printMore(terminal, failed.size() - named, " that did not pass");
+    }
+
+    private void printDiagnosis(Diagnosis found) {
+        if (!found.cause().isEmpty()) {
+            terminal.detail(found.cause());
+        }
+        if (!found.scenario().isEmpty()) {
+            terminal.detail("The failure shrinks to:");
+            ScenarioLines.print(terminal, Scenario.read(found.cell(), found.scenario()));
+        }
     }
 
     /** Equal for tests with the same crash, and for those whose explanations begin alike but for their values and nodes. */
@@ -297,7 +309,12 @@ public record RunScreen(Terminal terminal, Run run) {
                     TestHints.forThisShell("glomers show " + ShellWords.quoted(run.directory()) + " --by run"));
         }
         FateLines.print(terminal, run);
+        printReuse();
         printVerdict();
+    }
+
+    private void printReuse() {
+        Reuse.of(run).sentences(ZonedDateTime.now(ZoneId.systemDefault())).ifPresent(terminal::text);
     }
 
     /** A warning is the same if it only names other nodes or numbers. */

@@ -14,6 +14,7 @@ import dev.glomers.runner.cli.selection.ExperimentArgument;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.run.RunEvent.CellEnded;
 import dev.glomers.runner.run.SourceFiles;
+import dev.glomers.runner.run.identity.KnownResults;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -102,6 +103,10 @@ final class WatchLoopTest {
         NewRun planned = new NewRun(experiment, null, chosen, 0, "", List.of());
         Terminal terminal = new Terminal(new PrintWriter(text, true), true, false, OptionalInt.empty());
         return new WatchLoop(
-                builds -> planned, SourceFiles.only(Set.of(file)), archive, new WatchScreen(terminal, "my-node"));
+                builds -> planned,
+                SourceFiles.only(Set.of(file)),
+                archive,
+                new WatchScreen(terminal, "my-node"),
+                KnownResults.NONE);
     }
 }

@@ -12,7 +12,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ final class NodeSummaryIT {
 
     @Test
     void eachNodeHasARowWithItsFirstFailures() {
-        List<String> lines = screen(List.of("main", "dev", "HEAD~1"), screen -> screen.print(Map.of()));
+        List<String> lines = screen(List.of("main", "dev", "HEAD~1"), screen -> screen.print(Optional.empty()));
 
         assertTrue(lines.contains("   16/17  main    3d-efficient-I"), lines::toString);
         assertTrue(lines.contains("   12/16  dev     3c-fault-tolerant, 3e-efficient-II and 2 more"), lines::toString);
@@ -38,7 +38,7 @@ final class NodeSummaryIT {
 
     @Test
     void aWholeClassFitsIntoEightyColumnsAndIsSummedUp() {
-        List<String> lines = screen(SampleNodes.names(), screen -> screen.print(Map.of()));
+        List<String> lines = screen(SampleNodes.names(), screen -> screen.print(Optional.empty()));
 
         assertEquals(
                 List.of(),

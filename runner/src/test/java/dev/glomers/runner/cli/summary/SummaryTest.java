@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -123,7 +124,7 @@ final class SummaryTest {
 
         List<String> lines = Terminal.plain(new PrintWriter(new StringWriter()))
                 .fitted()
-                .linesOf(log -> new RunScreen(log, run).print(Map.of()));
+                .linesOf(log -> new RunScreen(log, run).print(Optional.empty()));
 
         List<String> lastScreen = lines.subList(Math.max(0, lines.size() - 22), lines.size());
         assertTrue(
@@ -182,7 +183,7 @@ final class SummaryTest {
     private List<String> screen(List<SampleCells> cells, int columns) {
         Run run = Archive.read(SampleRuns.write(Archive.open(folder), "trial", "Does it hold?", cells, cells.size()));
         return new Terminal(new PrintWriter(new StringWriter()), false, false, OptionalInt.of(columns))
-                .linesOf(terminal -> new RunScreen(terminal, run).print(Map.of()));
+                .linesOf(terminal -> new RunScreen(terminal, run).print(Optional.empty()));
     }
 
     @Test

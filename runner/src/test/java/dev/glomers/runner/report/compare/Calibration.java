@@ -98,7 +98,8 @@ public final class Calibration {
                     test.replay(),
                     test.maelstromVerdict(),
                     List.of(),
-                    test.areNodesToBlame()));
+                    test.areNodesToBlame(),
+                    null));
         }
         return tests;
     }

@@ -111,13 +111,14 @@ public record RerunCommands(String engine, String note, String glomers, String h
                 && cell.argv().get(0).equals("test");
     }
 
-    /** The flags for the run's seed, and those that give the cell the seed and the faults that it had in that run. */
+    /** The flags for the run's seed, those that give the cell the seed and the faults that it had, and the one that makes it run. */
     private static List<String> choices(List<String> seed, CellRecord cell, RunManifest manifest) {
         List<String> flags = new ArrayList<>(seed);
         if (manifest.hadOwnSeed(cell.id())) {
             flags.add("--unpaired");
         }
         PlayedFaults.script(cell).ifPresent(script -> Collections.addAll(flags, PlayedFaults.FLAG, script));
+        flags.add("--fresh");
         return flags;
     }
 

@@ -1,10 +1,13 @@
 package dev.glomers.runner.report.compare;
 
+import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Outcome;
+import dev.glomers.runner.archive.Reuse;
+import dev.glomers.runner.archive.Run;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -34,8 +37,22 @@ record Omissions(List<String> gaps, List<String> remarks) {
         add(remarks, "Not compared, because the base lacks them: ", run.onlyInRun());
         if (run.isWithItself()) {
             remarks.add("Both names stand for the same run.");
+        } else {
+            add(
+                    remarks,
+                    "Unchanged, so both runs have the same tests: ",
+                    run.cells().stream()
+                            .filter(cell -> origins(run.base(), cell.base()).equals(origins(run.run(), cell.other())))
+                            .map(CellComparison::cell)
+                            .toList());
         }
         return new Omissions(gaps, remarks);
+    }
+
+    private static List<String> origins(Run run, CellGroup group) {
+        return group.cells().stream()
+                .map(test -> Reuse.originOf(run, test) + " " + test.start())
+                .toList();
     }
 
     private static void add(List<String> sentences, String beginning, List<String> names) {

@@ -7,6 +7,7 @@ import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.Reuse;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunClock;
 import dev.glomers.runner.archive.RunManifest;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -124,6 +126,15 @@ public record History(List<Entry> runs) {
         List<Entry> runs = new ArrayList<>(oldestFirst);
         runs.replaceAll(run -> run.ancestors().isPresent() ? ofCommits.next() : run);
         return new History(runs);
+    }
+
+    /** The indexes of the runs, without those that only reuse the tests which the run before them has for this configuration. */
+    IntStream observing(String configuration) {
+        IntFunction<List<String>> origins = index -> runs.get(index).repeats(configuration).stream()
+                .map(test -> Reuse.originOf(runs.get(index).run(), test) + " " + test.seed() + " " + test.grade())
+                .toList();
+        return IntStream.range(0, runs.size())
+                .filter(index -> index == 0 || !origins.apply(index).equals(origins.apply(index - 1)));
     }
 
     /** {@code 30 runs on the simulator}. */

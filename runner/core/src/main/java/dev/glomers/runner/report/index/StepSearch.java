@@ -47,7 +47,7 @@ public record StepSearch(History history) {
         for (String configuration : history.configurations()) {
             steps.addAll(ofPassRate(configuration));
             for (Metric metric : metrics) {
-                List<Point> points = IntStream.range(0, history.runs().size())
+                List<Point> points = history.observing(configuration)
                         .mapToObj(run -> new Point(run, Alternative.sample(repeats(run, configuration), metric)))
                         .filter(point -> point.sample().size() > 0)
                         .toList();
@@ -144,7 +144,7 @@ public record StepSearch(History history) {
     /** A verdict is a fact, which needs no interval. */
     private List<RunStep> ofPassRate(String configuration) {
         IntFunction<PassRate> rate = run -> new CellGroup(repeats(run, configuration)).passRate();
-        int[] runs = IntStream.range(0, history.runs().size())
+        int[] runs = history.observing(configuration)
                 .filter(run -> !rate.apply(run).isEmpty())
                 .toArray();
         double[] rates = IntStream.of(runs)

@@ -3,12 +3,16 @@ package dev.glomers.runner.run.identity;
 import dev.glomers.bench.process.cache.UsedFiles;
 import dev.glomers.bench.support.Digest;
 import dev.glomers.runner.archive.Identity;
+import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.programs.files.ContentDigest;
 import dev.glomers.runner.programs.project.Project;
 import dev.glomers.runner.support.SystemFiles;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,6 +36,7 @@ final class FileStates {
     /** The digests by the status of their files, so that a run reads each version once. */
     private final Map<String, String> digests = new ConcurrentHashMap<>();
 
+    /** The same on each machine that has the same files. */
     String of(Path path) {
         try {
             if (path.endsWith(ALL_ENTRIES) || path.endsWith(PYTHON_MODULES)) {
@@ -44,6 +49,41 @@ final class FileStates {
         }
     }
 
+    /** The same, but a large file of the system also counts by its time of change, which no program can set back. */
+    String onThisMachine(Path path) {
+        try {
+            return of(path) + (isKnownByTime(path) ? " " + Files.getAttribute(path, "unix:ctime") : "");
+        } catch (IOException e) {
+            return "unreadable";
+        }
+    }
+
+    private static boolean isKnownByTime(Path path) throws IOException {
+        return SystemFiles.include(path) && Files.isRegularFile(path) && Files.size(path) > MAX_READ_SYSTEM_BYTES;
+    }
+
+    /** Whether the state may be another one than a program has seen that began at this time. */
+    static boolean mayHaveChangedSince(Path path, Instant start) {
+        if (Files.exists(path)) {
+            return UsedFiles.hasChangedSince(path, start) || Files.isSymbolicLink(path) && isNewer(path, start);
+        }
+        // A file may have been deleted, or the entries of a listed directory may have changed.
+        Path directory = path;
+        while (!Files.exists(directory)) {
+            directory = directory.resolveSibling("");
+        }
+        // Other programs write to the first all the time, and Python makes the second as soon as it imports a module.
+        boolean isAlwaysChanging =
+                directory.toString().matches("(/var)?/tmp") || isNewer(directory.resolve(UsedFiles.DERIVED), start);
+        return !isAlwaysChanging && isNewer(directory, start);
+    }
+
+    private static boolean isNewer(Path path, Instant start) {
+        return IfReadable.get(() -> (FileTime) Files.getAttribute(path, "unix:ctime", LinkOption.NOFOLLOW_LINKS))
+                .filter(time -> !time.toInstant().isBefore(start))
+                .isPresent();
+    }
+
     private String target(Path path) throws IOException {
         if (!Files.exists(path)) {
             return Identity.MISSING;
@@ -51,7 +91,7 @@ final class FileStates {
         if (!Files.isRegularFile(path)) {
             return Files.isDirectory(path) ? "directory" : "special file";
         }
-        if (SystemFiles.include(path) && Files.size(path) > MAX_READ_SYSTEM_BYTES) {
+        if (isKnownByTime(path)) {
             return Digest.of(Files.size(path) + " " + Files.getLastModifiedTime(path));
         }
         String status = ContentDigest.statusOf(path);

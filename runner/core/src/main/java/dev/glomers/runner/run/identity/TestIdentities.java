@@ -20,7 +20,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -88,9 +87,18 @@ public final class TestIdentities {
         return withFiles(test, files, unseen);
     }
 
+    /** The identity of a test whose known result depends on these paths, and on nothing unseen. */
+    public Identity ofKnown(Planned test, List<Path> inputs) {
+        FileNames names = FileNames.of(test.cell());
+        SortedMap<String, String> files = new TreeMap<>();
+        inputs.stream()
+                .filter(input -> !names.isOfCheckout(input))
+                .forEach(input -> files.put(names.nameOf(input), states.of(input)));
+        return withFiles(test, files, unseen(test.cell(), List.of()));
+    }
+
     private boolean isTemporary(Path path) {
-        return path.startsWith(directory)
-                || Stream.iterate(path, Objects::nonNull, Path::getParent).anyMatch(OwnedDirectories::isOwned);
+        return path.startsWith(directory) || OwnedDirectories.contain(path);
     }
 
     private static Optional<Path> mainFile(Cell cell) {

@@ -1,4 +1,4 @@
-/** Records everything that the result of a test depends on, and finds out what has changed since. */
+/** Records everything that the result of a test depends on, finds out what has changed since, and knows which results still hold. */
 @NullMarked
 package dev.glomers.runner.run.identity;
 

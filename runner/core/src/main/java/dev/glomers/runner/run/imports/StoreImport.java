@@ -233,6 +233,7 @@ public record StoreImport(String experiment, List<Cell> cells, List<String> left
                         null,
                         null,
                         result.test().faultEffects().all(),
+                        null,
                         null)
                 .withBlame(result.test().areNodesToBlame())
                 .withBasis(result.test().basis())

@@ -15,9 +15,10 @@ drop view if exists faults;
 -- - Each metric has a column, such as `stable_latency_max`. It is null if the test did not measure the metric.
 -- - `seed`, `exit_code`, `started`, `duration_s`, `explanation` and `warnings` are the same as in `cells.csv`, but
 --   texts are cut off after 2,000 characters.
+-- - `reused_from` names the run in which an unchanged test took place. To count each test once, ask that it is null.
 create view cells as select run.experiment, run.run_id, run.started as run_started, run.engine, run.harness,
     run.git_commit, cell.cell, cell.name, cell.status, cell.grade, cell.missed$parameters$metrics, cell.seed,
-    cell.exit_code, cell.started, cell.duration_s, cell.explanation, cell.warnings, cell.maelstrom_verdict
+    cell.exit_code, cell.started, cell.duration_s, cell.explanation, cell.warnings, cell.maelstrom_verdict, cell.reused_from
     from cell cross join run on run.run = cell.key;
 -- A row for each run.
 --

@@ -3,7 +3,7 @@
 const number = (name, unit, value, small = "") => ({name, small, words: false, value, text: cell => shown(value(cell), unit)});
 const words = (name, text, long = false) => ({name, small: "", words: true, long, value: text, text});
 
-const OUR_COLUMNS = new Set(["test", "status", "grade", "took", "seed used", "engine", "harness", "explanation", "warnings", ...run.metrics.map(metric => metric.name)]);
+const OUR_COLUMNS = new Set(["test", "status", "grade", "took", "seed used", "reused from", "engine", "harness", "explanation", "warnings", ...run.metrics.map(metric => metric.name)]);
 /** A parameter called like a column of ours steps aside, as in cells.csv. */
 const columnName = parameter => OUR_COLUMNS.has(parameter) ? `param:${parameter}` : parameter;
 
@@ -19,6 +19,7 @@ const table = {
       text: cell => shownMetric(cell, place)})),
     {...number("took", "ratio", cell => run.cells.seconds[cell], "s")},
     words("seed used", cell => `${run.cells.seed[cell] ?? NOTHING}`),
+    words("reused from", cell => word(run.cells.reusedFrom[cell])),
     words("engine", cell => word(run.cells.engine[cell])),
     words("harness", cell => word(run.cells.harness[cell])),
     words("explanation", cell => run.cells.explanation[cell], true),
@@ -34,7 +35,7 @@ const table = {
 
 function chooseFirstColumns() {
   const first = new Set(["test", "status", "grade", "msgs-per-op", "ok-fraction", "stable-latency.p50", "stable-latency.p95",
-    "stable-latency.max", "op-latency.p50", "op-latency.max", "lost-count", "took", ...document.getElementById("overview")?.dataset.metrics?.split(" ") ?? []]);
+    "stable-latency.max", "op-latency.p50", "op-latency.max", "lost-count", "took", "reused from", ...document.getElementById("overview")?.dataset.metrics?.split(" ") ?? []]);
   const telling = column => new Set(everyCell.map(column.text)).size > 1;
   for (const column of table.columns) {
     const has = everyCell.some(cell => column.text(cell) !== NOTHING && column.text(cell) !== "");

@@ -69,6 +69,7 @@ final class DockerRunCommandTest {
                 null,
                 null,
                 List.of(),
+                null,
                 null);
         return RerunCommands.of(cell, manifest, Path.of("/results/echo/1")).stream()
                 .filter(way -> (way.glomers() + way.harness()).contains("docker run"))

@@ -81,6 +81,7 @@ final class RerunCommandsTest {
                 null,
                 null,
                 List.of(),
+                null,
                 null);
     }
 

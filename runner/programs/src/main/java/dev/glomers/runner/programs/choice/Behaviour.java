@@ -1,27 +1,16 @@
 package dev.glomers.runner.programs.choice;
 
-import dev.glomers.bench.check.evidence.TestChecks;
-import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.process.os.DryRun;
-import dev.glomers.bench.session.NodeProbe;
 import dev.glomers.bench.workload.Workloads;
-import dev.glomers.checkers.edn.Edn;
-import dev.glomers.checkers.edn.Keyword;
-import dev.glomers.checkers.history.History;
-import dev.glomers.checkers.history.Op;
-import dev.glomers.checkers.history.OpType;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
 /** What probes have shown about one candidate. It knows nothing about names. Only one thread may ask it at a time. */
 final class Behaviour {
@@ -142,62 +131,53 @@ final class Behaviour {
             }
             return;
         }
-        Optional<NodeProbe> probe = probes.withWorkload(candidate, workload);
+        Optional<Probe> probe = probes.withWorkload(candidate, workload);
         if (!isNode()) {
-            noteStart(probe.isPresent() ? probe : probes.withRequest(candidate, UNKNOWN_REQUEST));
+            noteStart(probe.isPresent() ? probe : probes.withRequest(candidate, workload, UNKNOWN_REQUEST));
         }
         if (silence.isPresent()) {
             return;
         }
-        Optional<History> history = probe.map(ended -> ended.result().historyOrEmpty());
-        if (history.isPresent() && isAnswered(workload, history.get())) {
+        if (probe.isPresent() && isAnswered(workload, probe.get())) {
             answered().add(workload);
-        } else if (history.isEmpty() || isAttempted(workload, history.get())) {
+        } else if (probe.isEmpty() || isAttempted(workload, probe.get())) {
             // A probe that had to be stopped might have succeeded on a faster machine, so the test decides.
             attempted.add(workload);
         }
     }
 
-    private void noteStart(Optional<NodeProbe> probe) {
-        hasAnsweredInit = probe.filter(NodeProbe::hasAnsweredInit).isPresent();
+    private void noteStart(Optional<Probe> probe) {
+        hasAnsweredInit = probe.filter(Probe::hasAnsweredInit).isPresent();
         if (!hasAnsweredInit) {
-            hasEndedWell = probe.filter(ended -> ended.exitStatus().equals(OptionalInt.of(0)))
-                    .isPresent();
-            silence = probe.flatMap(ended -> ended.result().earlyEnd())
-                    .map(Explanation::text)
+            hasEndedWell = probe.map(Probe::exitStatus).equals(Optional.of(0));
+            silence = probe.map(Probe::earlyEnd)
+                    .filter(why -> !why.isEmpty())
                     .or(() -> Optional.of("It was stopped before it had answered init."));
         }
     }
 
-    /** A node that only repeats each request also completes transactions, so some workloads need a read with content. */
-    private static boolean isAnswered(String workload, History history) {
-        Set<String> succeeded = requests(history, OpType.OK);
-        if (succeeded.isEmpty() || !succeeded.containsAll(requests(history, OpType.INVOKE))) {
+    private static boolean isAnswered(String workload, Probe probe) {
+        if (probe.succeeded().isEmpty() || !probe.succeeded().containsAll(probe.sent())) {
             return false;
         }
-        List<?> items = history.clientOps()
-                .filter(op -> op.type() == OpType.OK)
-                .flatMap(op -> op.value() instanceof List<?> list ? list.stream() : Stream.empty())
-                .toList();
-        Stream<?> reads = items.stream().filter(step -> Keyword.of("r").equals(Edn.at(step, 0)));
         return switch (workload) {
-            case REGISTERS -> reads.anyMatch(read -> Edn.at(read, 2) instanceof Number);
-            case LISTS -> reads.anyMatch(read -> Edn.at(read, 2, 0) instanceof Number);
-            case SET -> !items.isEmpty();
+            case REGISTERS -> probe.content().contains(Probe.Content.READ_OF_REGISTER);
+            case LISTS -> probe.content().contains(Probe.Content.READ_OF_LIST);
+            case SET -> !probe.content().isEmpty();
             default -> true;
         };
     }
 
     /** A node knows a workload if a read has the right form, or if it treats a request unlike one that nobody knows. */
-    private boolean isAttempted(String workload, History history) throws InterruptedException {
+    private boolean isAttempted(String workload, Probe probe) throws InterruptedException {
         String request = OWN_REQUESTS.get(workload);
         if (request == null) {
             return false;
         }
         // The reads of lin-kv accept any value, so they show nothing.
-        boolean hasRead = !workload.equals("lin-kv")
-                && !Collections.disjoint(requests(history, OpType.OK), List.of("read", "poll"));
-        if (!hasRead && !standsOut(reactionTo(request))) {
+        boolean hasRead =
+                !workload.equals("lin-kv") && !Collections.disjoint(probe.succeeded(), List.of("read", "poll"));
+        if (!hasRead && !standsOut(workload, reactionTo(workload, request))) {
             return false;
         }
         List<String> lookalikes = Stream.ofNullable(LOOKALIKES.get(workload)).toList();
@@ -205,20 +185,20 @@ final class Behaviour {
         return Collections.disjoint(answered(), lookalikes);
     }
 
-    private boolean standsOut(Reaction reaction) throws InterruptedException {
+    private boolean standsOut(String workload, Reaction reaction) throws InterruptedException {
         if (reaction.equals(NOT_SUPPORTED)) {
             return false;
         }
-        Reaction usual = reactionTo(UNKNOWN_REQUEST);
+        Reaction usual = reactionTo(workload, UNKNOWN_REQUEST);
         // Programs that share one type for all messages ignore those of the others, and fail to parse any further one.
         boolean isOnlyParsed = usual.way() == Way.EXITS && reaction.way() == Way.IGNORES;
         return !reaction.equals(usual) && !isOnlyParsed;
     }
 
-    private Reaction reactionTo(String request) throws InterruptedException {
+    private Reaction reactionTo(String workload, String request) throws InterruptedException {
         Reaction reaction = reactions.get(request);
         if (reaction == null) {
-            reaction = probes.withRequest(candidate, request)
+            reaction = probes.withRequest(candidate, workload, request)
                     .map(Behaviour::reactionIn)
                     .orElse(new Reaction(Way.COMPUTES, 0));
             reactions.put(request, reaction);
@@ -226,22 +206,12 @@ final class Behaviour {
         return reaction;
     }
 
-    private static Reaction reactionIn(NodeProbe probe) {
-        if (probe.response().isPresent()) {
-            JsonNode body = probe.response().get();
-            boolean isError = body.path("type").asString("").equals("error");
-            return new Reaction(
-                    isError ? Way.REFUSES : Way.ACKNOWLEDGES, body.path("code").asInt(0));
+    private static Reaction reactionIn(Probe probe) {
+        Probe.Response response = probe.response();
+        if (response != null) {
+            return new Reaction(response.isError() ? Way.REFUSES : Way.ACKNOWLEDGES, response.code());
         }
-        OptionalInt status = probe.exitStatus();
-        return new Reaction(status.isPresent() ? Way.EXITS : Way.IGNORES, status.orElse(0));
-    }
-
-    private static Set<String> requests(History history, OpType type) {
-        return history.clientOps()
-                .filter(op -> op.type() == type)
-                .map(Op::f)
-                .filter(f -> !TestChecks.KAFKA_CLIENT_OPS.contains(f))
-                .collect(Collectors.toSet());
+        Integer status = probe.exitStatus();
+        return status == null ? new Reaction(Way.IGNORES, 0) : new Reaction(Way.EXITS, status);
     }
 }

@@ -4,8 +4,11 @@ import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.process.SearchBudget;
 import dev.glomers.bench.process.TestThreads;
+import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.session.NodeProbe;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -38,10 +42,17 @@ public final class Probes {
     /** On the wall clock, a probe mostly waits. */
     private static final int REAL_TIME_PROBES = 8;
 
+    /** With one node, programs that choose a peer would crash. */
+    private static final int FEWEST_NODES = 2;
+
+    /** A solution may rely on the size of its challenge's cluster, as by drawing three different peers. */
+    private static final Map<String, Integer> LARGER_CLUSTERS = Map.of("broadcast", 5, "g-counter", 3, "unique-ids", 3);
+
     private final Duration cpuLimit;
     private final Map<String, String> environment;
     private final Optional<Path> directory;
     private final Map<Path, Set<String>> answered = new ConcurrentHashMap<>();
+    private ProbeMemory memory = ProbeMemory.NONE;
 
     /** For nodes that run in a scratch directory, without variables of their own. */
     public Probes() {
@@ -58,6 +69,11 @@ public final class Probes {
         this.cpuLimit = cpuLimit;
         this.environment = environment;
         this.directory = directory;
+    }
+
+    /** Call this between probes. */
+    public void useMemory(ProbeMemory other) {
+        memory = other;
     }
 
     /** The workloads that the program has ever answered. When an edit breaks a watched node, its tests must not disappear. */
@@ -92,16 +108,48 @@ public final class Probes {
     }
 
     /** Empty if the probe had to be stopped. */
-    Optional<NodeProbe> withWorkload(Candidate program, String workload) throws InterruptedException {
-        return withinLimit(() -> NodeProbe.ofWorkload(WorkloadLoader.find(workload, Path.of("")), launch(program)));
+    Optional<Probe> withWorkload(Candidate program, String workload) throws InterruptedException {
+        Launch.AsProcess node = launch(program);
+        return ask(
+                node,
+                workload,
+                list -> NodeProbe.ofWorkload(
+                        WorkloadLoader.find(workload, Path.of("")), node, nodesFor(workload), list));
     }
 
-    /** Empty if the probe had to be stopped. */
-    Optional<NodeProbe> withRequest(Candidate program, String body) throws InterruptedException {
-        return withinLimit(() -> NodeProbe.ofRequest(body, launch(program)));
+    /** Sends one request to the cluster of a workload. Empty if the probe had to be stopped. */
+    Optional<Probe> withRequest(Candidate program, String workload, String body) throws InterruptedException {
+        Launch.AsProcess node = launch(program);
+        int nodes = nodesFor(workload);
+        return ask(node, nodes + " " + body, list -> NodeProbe.ofRequest(body, node, nodes, list));
     }
 
-    private Launch launch(Candidate program) {
+    private static int nodesFor(String workload) {
+        return LARGER_CLUSTERS.getOrDefault(workload, FEWEST_NODES);
+    }
+
+    /** @param probe gets the file in which the nodes are to list what they use */
+    private Optional<Probe> ask(Launch.AsProcess node, String question, Function<Optional<Path>, NodeProbe> probe)
+            throws InterruptedException {
+        return memory.recallOrRun(node, question, used -> {
+            if (used.isEmpty()) {
+                return withinLimit(() -> probe.apply(Optional.empty())).map(Probe::of);
+            }
+            try (TemporaryDirectory scratch = new TemporaryDirectory()) {
+                Path list = scratch.path().resolve("used-files");
+                Optional<NodeProbe> ended = withinLimit(() -> probe.apply(Optional.of(list)));
+                used.get().addFrom(list);
+                if (ended.filter(it -> it.result().isReplayable()).isEmpty()) {
+                    used.get().noteChance();
+                }
+                return ended.map(Probe::of);
+            } catch (IOException e) {
+                throw new UncheckedIOException("temporary files can't be written", e);
+            }
+        });
+    }
+
+    private Launch.AsProcess launch(Candidate program) {
         Launch.AsProcess process =
                 Launch.process(program.executable().toAbsolutePath().normalize(), program.arguments(program.file()));
         for (Map.Entry<String, String> variable : environment.entrySet()) {

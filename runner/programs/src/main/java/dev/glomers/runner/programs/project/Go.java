@@ -1,5 +1,6 @@
 package dev.glomers.runner.programs.project;
 
+import dev.glomers.bench.process.os.OwnedDirectories;
 import dev.glomers.bench.process.tracer.Handover;
 import dev.glomers.bench.process.tracer.LinuxContainer;
 import java.io.IOException;
@@ -49,6 +50,7 @@ final class Go implements BuildTool {
                 if (project.wants(main.name(), main.directory())) {
                     Path output = project.root().relativize(project.file(main.name()));
                     List<String> words = new ArrayList<>(List.of("build", "-o", output.toString()));
+                    words.addAll(1, reproducible(project));
                     main.sources()
                             .forEach(source -> words.add("./" + project.root().relativize(source)));
                     try {
@@ -69,6 +71,16 @@ final class Go implements BuildTool {
                     mark, project.output().relativize(project.root().resolve(MODULE_FILE)));
         }
         return products;
+    }
+
+    /**
+     * The flags with which the same sources give the same program, whose results are then known. Go would add the commit, and the
+     * path of a temporary checkout. Other paths stay, so that explanations can quote the sources.
+     */
+    private static List<String> reproducible(Project project) {
+        return OwnedDirectories.contain(project.root())
+                ? List.of("-buildvcs=false", "-trimpath")
+                : List.of("-buildvcs=false");
     }
 
     /** Names each directory, because {@code ./...} leaves out those in which all files have build tags. */

@@ -2,14 +2,17 @@ package dev.glomers.runner.search.bisect;
 
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.FileToRead;
-import dev.glomers.runner.archive.HuntFailure;
 import dev.glomers.runner.archive.HuntManifest;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.run.CellTask;
 import dev.glomers.runner.run.NodeBuilds;
 import dev.glomers.runner.run.TestPool;
+import dev.glomers.runner.search.hunt.HuntTestResult;
 import dev.glomers.runner.search.hunt.HuntTestRunner;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -80,12 +83,24 @@ public final class RevisionTests implements AutoCloseable {
             return new Result(trial, false, missing.status(), FileToRead.withoutLogs(missing.why()));
         }
         long seed = CellTask.seedOf(cell, trial.seed());
-        Optional<HuntFailure> find = pool.inDirectory(directory -> new HuntTestRunner(pool)
-                .run(CellTask.outsideHunt(cell), seed, HuntManifest.SEEDS, directory)
-                .find());
-        return find.isEmpty()
-                ? new Result(trial, true, CellStatus.VALID, "")
-                : new Result(trial, false, find.get().status(), find.get().explanation());
+        Cell alone = CellTask.outsideHunt(cell);
+        Ending ending = pool.findOrRun(
+                alone, alone.test(seed), Ending.class, directory -> run(alone, seed, directory), Ending::isSettled);
+        return new Result(trial, ending.hasPassed(), ending.status(), ending.explanation());
+    }
+
+    /** @param isSettled false if the test has not ended by itself, or if its failure may not happen again */
+    record Ending(boolean hasPassed, CellStatus status, String explanation, boolean isSettled, Instant start)
+            implements TestPool.Summary {}
+
+    private Ending run(Cell cell, long seed, Path directory) throws IOException, InterruptedException {
+        Instant start = Instant.now();
+        HuntTestResult result = new HuntTestRunner(pool).run(cell, seed, HuntManifest.SEEDS, directory);
+        boolean hasEnded = result.grading().result().harnessFailure().isEmpty();
+        return result.find()
+                .map(find ->
+                        new Ending(false, find.status(), find.explanation(), hasEnded && find.mayReproduce(), start))
+                .orElse(new Ending(true, CellStatus.VALID, "", hasEnded, start));
     }
 
     @Override

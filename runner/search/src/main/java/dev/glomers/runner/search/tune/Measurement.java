@@ -1,5 +1,6 @@
 package dev.glomers.runner.search.tune;
 
+import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.engine.Attempt;
 import dev.glomers.runner.experiment.Cell;
@@ -12,6 +13,7 @@ import dev.glomers.runner.run.Timing;
 import dev.glomers.runner.support.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -21,8 +23,10 @@ import java.util.concurrent.Callable;
  * What one test of a setting showed.
  *
  * @param isMet whether the cell met all of its expectations
+ * @param hasEnded whether the test came to a result of its own
  */
-record Measurement(boolean isMet, SortedMap<String, Double> metrics) {
+record Measurement(boolean isMet, SortedMap<String, Double> metrics, boolean hasEnded, Instant start)
+        implements TestPool.Summary {
     /**
      * Builds the nodes, runs each cell once, and returns the measurements in the same order.
      *
@@ -41,20 +45,32 @@ record Measurement(boolean isMet, SortedMap<String, Double> metrics) {
             if (cell.node() instanceof NodeSpec.Missing missing) {
                 throw new UserError(missing.why());
             }
-            tests.add(() -> pool.inDirectory(directory -> {
+            tests.add(() -> {
+                PreparedTest test = CellTask.of(cell, 0);
                 try {
-                    return of(cell, pool, directory);
+                    return pool.findOrRun(
+                            cell,
+                            test,
+                            Measurement.class,
+                            directory -> of(cell, test, pool, directory),
+                            Measurement::hasEnded);
                 } finally {
                     ended.run();
                 }
-            }));
+            });
         }
         return pool.all(tests);
     }
 
-    private static Measurement of(Cell cell, TestPool pool, Path directory) throws IOException, InterruptedException {
+    private static Measurement of(Cell cell, PreparedTest test, TestPool pool, Path directory)
+            throws IOException, InterruptedException {
+        Instant start = Instant.now();
         Attempt attempt = Attempt.in(directory, cell.id(), "tune", Timing.limit(cell, pool.engine()));
-        CellResult result = pool.run(cell, CellTask.of(cell, 0), attempt).result(cell, attempt);
-        return new Measurement(Grading.of(cell.expectations(), result).hasPassed(), result.metrics());
+        CellResult result = pool.run(cell, test, attempt).result(cell, attempt);
+        return new Measurement(
+                Grading.of(cell.expectations(), result).hasPassed(),
+                result.metrics(),
+                result.harnessFailure().isEmpty(),
+                start);
     }
 }

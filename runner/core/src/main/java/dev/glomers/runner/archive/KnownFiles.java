@@ -1,0 +1,96 @@
+package dev.glomers.runner.archive;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * The directory {@code .known} of an archive, which says what need not run again. It has a file for each question, with a line
+ * for each answer. It may be deleted or damaged at any time, so no error in it is ever reported.
+ */
+public record KnownFiles(Archive archive) {
+    private static final String DIRECTORY = ".known";
+
+    /** Enough for the versions of a node between which somebody switches. */
+    private static final int MAX_ANSWERS = 12;
+
+    /** An answer may lead to a run that is deleted later, as those of {@code watch} are, so the one before it stays. */
+    private static final int MAX_ANSWERS_FOR_SAME_INPUTS = 2;
+
+    /**
+     * @param inputs the state of each path on which the answer depends
+     * @param value a record as JSON
+     */
+    public record Answer(SortedMap<String, String> inputs, String value) {
+        /** Masks secrets, as the other files of the archive do. */
+        public static Answer of(SortedMap<String, String> inputs, Record value) {
+            return new Answer(inputs, ArchiveJson.withSchema(value).toString());
+        }
+
+        public <T extends Record> Optional<T> as(Class<T> type) {
+            return ArchiveJson.readLine(value, type);
+        }
+    }
+
+    private Path directory() {
+        return archive.folder().resolve(DIRECTORY);
+    }
+
+    /** Makes the directory before any node runs, since a node may list the one in which the archive is. */
+    public void create() {
+        Path ignored = directory().resolve(".gitignore");
+        try {
+            if (Files.notExists(ignored)) {
+                Files.createDirectories(directory());
+                Files.writeString(ignored, "*\n");
+            }
+        } catch (IOException e) {
+            // The run reports an archive that cannot be written.
+        }
+    }
+
+    /** The newest comes first. */
+    public List<Answer> answers(String question) {
+        return IfReadable.get(() -> Files.readAllLines(directory().resolve(question))).orElse(List.of()).stream()
+                .flatMap(line -> ArchiveJson.readLine(line, Answer.class).stream())
+                .filter(answer -> answer.inputs() != null && answer.value() != null)
+                .toList();
+    }
+
+    /** If two processes add an answer at once, one may be lost. */
+    public void add(String question, Answer newest) {
+        List<Answer> kept = new ArrayList<>(List.of(newest));
+        for (Answer earlier : answers(question)) {
+            long alike = kept.stream()
+                    .filter(answer -> answer.inputs().equals(earlier.inputs()))
+                    .count();
+            if (alike < MAX_ANSWERS_FOR_SAME_INPUTS && kept.size() < MAX_ANSWERS) {
+                kept.add(earlier);
+            }
+        }
+        try {
+            AtomicFile.write(
+                    directory().resolve(question),
+                    String.join("", kept.stream().map(ArchiveJson::line).toList()));
+        } catch (ArchiveException e) {
+            // The test runs again next time.
+        }
+    }
+
+    /** Deletes the questions whose last answer is older than any run that is left. */
+    public void removeOlderThanAllRuns() {
+        Instant time = archive.runs().stream()
+                .flatMap(run -> IfReadable.get(() -> RunSummary.read(run).start()).stream())
+                .min(Comparator.naturalOrder())
+                .orElseGet(Instant::now);
+        CellDirectory.list(directory(), "[!.]*").stream()
+                .filter(file -> file.toFile().lastModified() < time.toEpochMilli())
+                .forEach(Removal::remove);
+    }
+}
