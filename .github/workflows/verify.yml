@@ -78,6 +78,25 @@ jobs:
             **/target/failsafe-reports
           if-no-files-found: ignore
           retention-days: 14
+  # The README's two commands. These machines have no Docker, so the matrix runs on the simulator.
+  mac:
+    runs-on: macos-latest
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        java: [17, 25]
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: ${{ matrix.java }}
+          cache: maven
+      - run: ./glomers run matrix
+      - run: ./mvnw --batch-mode --no-transfer-progress verify
   javadoc:
     runs-on: ubuntu-latest
     timeout-minutes: 20

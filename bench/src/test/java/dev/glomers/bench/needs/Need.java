@@ -39,7 +39,9 @@ public final class Need {
 
     private static final Map<List<String>, Boolean> SUCCESS_OF_COMMANDS = new ConcurrentHashMap<>();
 
-    public static final Need LINUX = of(() -> Files.exists(Path.of("/proc/stat")), "This machine does not run Linux.");
+    public static final Need LINUX = of(
+            () -> System.getProperty("os.name").equals("Linux") && Files.exists(Path.of("/proc/stat")),
+            "This machine does not run Linux.");
 
     /** The tracer, which is enough for nodes that use only stdin and stdout. */
     public static final Need VIRTUAL_TIME = LINUX.and(of(

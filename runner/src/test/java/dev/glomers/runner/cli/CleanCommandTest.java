@@ -1,10 +1,12 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.process.os.ProcessFamily;
 import dev.glomers.bench.process.os.ProcessOwner;
 import dev.glomers.bench.session.output.StoreDetail;
@@ -89,6 +91,7 @@ final class CleanCommandTest {
     /** Engines of tests in other JVMs end orphans, too. Then another orphan shows whether a dry run leaves it alone. */
     @Test
     void aDryRunShowsAProcessWhoseRunnerWasKilledAndLeavesItAlone() throws Exception {
+        needs(Need.LINUX);
         String shown = "";
         for (int trial = 0; trial < TRIALS; trial++) {
             long orphan = orphan();
@@ -104,6 +107,7 @@ final class CleanCommandTest {
     /** As above, the orphan may be gone before this command finds it. */
     @Test
     void aProcessWhoseRunnerWasKilledIsEndedAndOneOfALivingRunnerIsNot() throws Exception {
+        needs(Need.LINUX);
         ProcessFamily ours = ProcessFamily.start(new ProcessBuilder("sleep", "1000"));
         try {
             String done = "";
@@ -125,6 +129,7 @@ final class CleanCommandTest {
 
     @Test
     void theNextEngineToStartEndsWhatAKilledRunnerLeft() throws Exception {
+        needs(Need.LINUX);
         long orphan = orphan();
 
         new EmbeddedEngine(StoreDetail.ALL).close();

@@ -106,6 +106,9 @@ public record ProcessFamily(Process root, String name, boolean isLeader) {
 
     /** Ends all processes, even suspended ones. Waits up to 5 s for that, even if the thread is interrupted. */
     public void end() {
+        if (ProcessEntry.read(ProcessHandle.current().pid()).isEmpty()) {
+            endWithoutProc();
+        }
         // End the root first, so that it starts no more processes. Use its handle, since the Process object would
         // close the pipes, which may still contain the last output.
         root.toHandle().destroyForcibly();
@@ -122,6 +125,20 @@ public record ProcessFamily(Process root, String name, boolean isLeader) {
             }
             return left;
         });
+    }
+
+    /** Once the root has ended, its children have another parent. So this stops and finds them while it lives. */
+    private void endWithoutProc() {
+        try {
+            if (root.isAlive()) {
+                signal("STOP");
+            }
+        } catch (IOException e) {
+            // The root has just ended.
+        }
+        List<ProcessHandle> descendants = root.descendants().toList();
+        root.toHandle().destroyForcibly();
+        descendants.forEach(ProcessHandle::destroyForcibly);
     }
 
     /**

@@ -1,11 +1,13 @@
 package dev.glomers.bench.process.tracer;
 
 import dev.glomers.bench.process.image.ImageHandover;
+import dev.glomers.bench.process.os.HostCommands;
 import dev.glomers.bench.process.os.OwnedDirectories;
 import dev.glomers.bench.process.os.ProcessOwner;
 import dev.glomers.bench.process.program.ForeignProgram;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.bench.process.program.SearchPath;
+import dev.glomers.bench.support.store.TemporaryLocation;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,6 +47,11 @@ public record LinuxContainer(String image, String id) {
     /** Whether nodes can't run in virtual time on this machine itself. */
     public static boolean isNeeded() {
         return ForeignProgram.here().isOnMac();
+    }
+
+    /** Whether this process is the one in the container. */
+    public static boolean isHere() {
+        return HostCommands.sharedDirectory().isPresent();
     }
 
     /** Empty if no Docker answers, or if it has no such image. */
@@ -92,7 +99,7 @@ public record LinuxContainer(String image, String id) {
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
             classPath.add(Path.of(entry).toAbsolutePath());
         }
-        List<Path> all = new ArrayList<>(List.of(HOME, here, Path.of(System.getProperty("java.io.tmpdir"))));
+        List<Path> all = new ArrayList<>(List.of(HOME, here, TemporaryLocation.directory()));
         Launchers.home().ifPresent(all::add);
         all.addAll(classPath);
         inputs.programs().forEach(file -> all.add(Path.of(nameOf(file))));
@@ -123,6 +130,8 @@ public record LinuxContainer(String image, String id) {
     static List<String> environment(Map<String, String> variables) {
         // The image has its own archive, which would disappear with the container.
         List<String> options = new ArrayList<>(List.of("--env=GLOMERS_RESULTS=results"));
+        // The user types advice on macOS, which does not have the image's Maelstrom.
+        options.add("--env=MAELSTROM_HOME=");
         for (String name : new TreeSet<>(variables.keySet())) {
             if (!OF_THE_MACHINE.matcher(name).matches()) {
                 options.add("--env=" + name);

@@ -1,8 +1,10 @@
 package dev.glomers.bench.support.store;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** Decides where temporary files go. */
 public final class TemporaryLocation {
@@ -10,17 +12,36 @@ public final class TemporaryLocation {
 
     private TemporaryLocation() {}
 
-    /** The directory in {@code TMPDIR}, which Java itself ignores. A {@code java.io.tmpdir} of the user's wins. */
+    /**
+     * The directory in {@code TMPDIR}, which Java itself ignores. A {@code java.io.tmpdir} of the user's wins. On macOS, containers
+     * have to see these files, and only the home directory is shared by Docker Desktop, Colima and OrbStack alike.
+     */
     public static Path directory() {
-        String variable = System.getenv().getOrDefault("TMPDIR", "");
-        if (variable.isEmpty() || !OF_JAVA.equals(Path.of("/tmp"))) {
-            return OF_JAVA;
+        if (!System.getProperty("os.name").startsWith("Mac")) {
+            return chosen().filter(any -> OF_JAVA.equals(Path.of("/tmp"))).orElse(OF_JAVA);
         }
+        Path home = Path.of(System.getProperty("user.home"));
+        return chosen().filter(directory -> directory.startsWith(home))
+                .or(() -> created(home.resolve(".cache/glomers/tmp")))
+                .orElse(OF_JAVA);
+    }
+
+    private static Optional<Path> created(Path directory) {
         try {
-            Path chosen = Path.of(variable).toAbsolutePath();
-            return Files.isDirectory(chosen) && Files.isWritable(chosen) ? chosen : OF_JAVA;
+            return Optional.of(Files.createDirectories(directory));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<Path> chosen() {
+        try {
+            return Optional.ofNullable(System.getenv("TMPDIR"))
+                    .filter(variable -> !variable.isEmpty())
+                    .map(variable -> Path.of(variable).toAbsolutePath())
+                    .filter(directory -> Files.isDirectory(directory) && Files.isWritable(directory));
         } catch (InvalidPathException e) {
-            return OF_JAVA;
+            return Optional.empty();
         }
     }
 }

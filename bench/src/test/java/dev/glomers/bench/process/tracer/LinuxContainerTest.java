@@ -47,6 +47,7 @@ class LinuxContainerTest {
         Map<String, String> variables = Map.of("DB_PASSWORD", "secret", "PATH", "/opt/homebrew/bin", "JAVA_HOME", "/j");
 
         assertEquals(
-                List.of("--env=GLOMERS_RESULTS=results", "--env=DB_PASSWORD"), LinuxContainer.environment(variables));
+                List.of("--env=GLOMERS_RESULTS=results", "--env=MAELSTROM_HOME=", "--env=DB_PASSWORD"),
+                LinuxContainer.environment(variables));
     }
 }

@@ -8,10 +8,12 @@ import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.os.OrphanedProcesses;
+import dev.glomers.bench.process.tracer.LinuxContainer;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.session.output.StoreDetail;
 import dev.glomers.bench.support.Version;
 import dev.glomers.runner.archive.EngineNames;
+import dev.glomers.runner.programs.jvm.NewerClass;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -108,6 +110,12 @@ public final class EmbeddedEngine implements Engine {
 
     @Override
     public HarnessOutcome run(PreparedTest test, Attempt attempt) throws InterruptedException {
+        Optional<NewerClass> tooNew = LinuxContainer.isHere()
+                ? ContainerLaunch.javaRelease(test.plan()).flatMap(NewerClass::here)
+                : Optional.empty();
+        if (tooNew.isPresent()) {
+            return new HarnessOutcome.Failed(tooNew.get().refusal());
+        }
         StoreDetail stored = attempt.detail().orElse(detail);
         return new EmbeddedTest(() -> adapt(test).onThisMachine(), stored, attempt).run();
     }

@@ -1,6 +1,7 @@
 package dev.glomers.runner.engine;
 
 import com.github.dockerjava.api.model.HostConfig;
+import dev.glomers.runner.programs.jvm.NewerClass;
 import dev.glomers.runner.support.UserError;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,11 +60,8 @@ record ImageContents(
     Optional<String> refusal(int release, String imageName) {
         return jdk.flatMap(text -> find(" ([0-9]{2,3})\\S*$", text))
                 .map(Integer::parseInt)
-                .filter(own -> own < release)
-                .map(own -> "the node was compiled for Java " + release + ", but the image " + imageName + " has Java "
-                        + own
-                        + "; compile it with --release " + own + " (maven.compiler.release in Maven, options.release in"
-                        + " Gradle), or run it on this machine with --engine simulator");
+                .flatMap(own -> NewerClass.of(release, "the image " + imageName, own))
+                .map(NewerClass::refusal);
     }
 
     private static Optional<String> hash(String file, String output) {

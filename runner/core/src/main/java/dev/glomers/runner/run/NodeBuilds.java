@@ -68,7 +68,7 @@ public final class NodeBuilds implements AutoCloseable {
 
     private final Map<SharedBuild, List<ProgramFate>> fates = new LinkedHashMap<>();
     /** Whether this command has moved from macOS into a container, while its builds still run outside. */
-    private final boolean isInContainer = HostCommands.sharedDirectory().isPresent();
+    private final boolean isInContainer = LinuxContainer.isHere();
 
     private KnownResults known = KnownResults.NONE;
     private @Nullable Path scratch;

@@ -14,6 +14,7 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
@@ -175,7 +176,13 @@ public record Terminal(PrintWriter out, boolean isInteractive, boolean hasColour
      * A command to paste into a shell, in which characters that a terminal obeys or hides are written as their numbers.
      */
     public static String command(List<String> argv) {
-        return ControlCharacters.escapedOnOneLine(ShellWords.join(argv), escape -> "'$'" + escape + "''");
+        return ControlCharacters.escapedOnOneLine(ShellWords.join(argv), escape -> "'$'" + asBytes(escape) + "''");
+    }
+
+    /** The bash of macOS does not know Unicode escapes. */
+    private static String asBytes(String escape) {
+        String character = Character.toString(Integer.parseInt(escape.substring(2), 16));
+        return HexFormat.of().withPrefix("\\x").formatHex(character.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Like {@link #printable}, but keeps line breaks. */

@@ -69,9 +69,10 @@ public final class InstallCommand extends GlomersCommand {
         String bin = installation.prefix().resolve("bin").toString();
         String path = Objects.requireNonNullElse(System.getenv("PATH"), "");
         if (!List.of(path.split(File.pathSeparator, -1)).contains(bin)) {
-            String quoted = ShellWords.quoted(bin);
-            out().println("The commands are not on your PATH. Add this line to ~/.profile, and run it here, too:");
-            out().println("    export PATH=" + (quoted.equals(bin) ? "\"" + bin + ":$PATH\"" : quoted + ":\"$PATH\""));
+            ShellProfile profile = ShellProfile.of(System.getenv(), Path.of(ShellWords.withHome("~/")));
+            out().println("The commands are not on your PATH. Add this line to " + profile.file()
+                    + ", and run it here, too:");
+            out().println("    " + profile.lineToPrepend(bin));
         }
         return ExitCode.MET;
     }

@@ -28,7 +28,7 @@ final class TerminalTest {
     void aCommandShowsEscapeCodesAsTextThatAShellUnderstands() throws Exception {
         String argument = "it's \u001b[31mred\u0007";
         String command = Terminal.command(List.of("printf", "%s", argument));
-        assertEquals("printf %s 'it'\\''s '$'\\u001b''[31mred'$'\\u0007'''", command);
+        assertEquals("printf %s 'it'\\''s '$'\\x1b''[31mred'$'\\x07'''", command);
         Process bash = new ProcessBuilder("bash", "-c", command).start();
         assertEquals(argument, new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
     }

@@ -1,10 +1,12 @@
 package dev.glomers.runner.cli.machine;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.session.output.StoreDetail;
 import dev.glomers.runner.engine.EmbeddedEngine;
@@ -52,6 +54,7 @@ final class ClockOptionTest {
 
     @Test
     void virtualTimeIsUsedWhereTheTracerWorks() throws IOException {
+        needs(Need.LINUX);
         makeTracer("exit 0");
 
         assertEquals(", on the real clock", apply(maelstrom, "--clock", "real"));
@@ -62,6 +65,7 @@ final class ClockOptionTest {
 
     @Test
     void whereTheTracerFailsAutoUsesTheRealClockAndSaysWhy() throws IOException {
+        needs(Need.LINUX);
         makeTracer("echo not permitted; exit 125");
 
         assertTrue(apply(maelstrom).startsWith(", on the real clock, because not permitted"), apply(maelstrom));

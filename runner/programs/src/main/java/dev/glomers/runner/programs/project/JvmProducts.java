@@ -5,6 +5,7 @@ import dev.glomers.runner.programs.jvm.ClassFile;
 import dev.glomers.runner.programs.jvm.Jar;
 import dev.glomers.runner.programs.jvm.Jdk;
 import dev.glomers.runner.programs.jvm.MainClass;
+import dev.glomers.runner.programs.jvm.NewerClass;
 import dev.glomers.runner.programs.jvm.StartScript;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -81,7 +82,7 @@ final class JvmProducts {
     }
 
     private List<Product> write(JvmModule module, List<MainClass> mains, String prefix, Path origin, List<Path> code)
-            throws IOException {
+            throws IOException, UnusableNodeException {
         List<String> shortNames = mains.stream().map(JvmProducts::shortName).toList();
         List<MainClass> declared = mains.stream()
                 .filter(main -> module.mainClasses().contains(main.name()))
@@ -96,6 +97,12 @@ final class JvmProducts {
                 name += "_";
             }
             if (project.wants(name, origin)) {
+                Optional<NewerClass> tooNew = NewerClass.here(main.release());
+                if (tooNew.isPresent()) {
+                    throw new UnusableNodeException(
+                            main.name() + ", which was " + tooNew.get().found(),
+                            tooNew.get().fix());
+                }
                 Optional<Path> java = module.java()
                         .or(() -> Jdk.insteadOfDefault(main.release(), usesPreview)
                                 .map(Jdk::java))

@@ -1,7 +1,7 @@
 package dev.glomers.runner.programs.project;
 
-import dev.glomers.bench.process.os.HostCommands;
 import dev.glomers.bench.process.program.SearchPath;
+import dev.glomers.bench.process.tracer.LinuxContainer;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.programs.files.SharedFiles;
 import dev.glomers.runner.programs.files.UnusableNodeException;
@@ -69,11 +69,16 @@ public record Project(BuildTool tool, Path root, Path named, BuildSettings setti
                         + " --clock real, or set build.target and its linker in .cargo/config.toml");
     }
 
+    /** Whether its programs run on only one system and processor. */
+    public boolean makesMachineCode() {
+        return !(tool instanceof JvmTool);
+    }
+
     /** The name of the tool, if neither the project nor this machine has it. */
     public Optional<String> missingTool() {
         Map<String, String> environment = settings.environment();
         SearchPath path = environment.containsKey("PATH") ? new SearchPath(environment.get("PATH")) : SearchPath.ours();
-        boolean runsElsewhere = HostCommands.sharedDirectory().isPresent();
+        boolean runsElsewhere = LinuxContainer.isHere();
         return Optional.of(tool.executable())
                 .filter(name ->
                         !runsElsewhere && wrapper().isEmpty() && path.find(name).isEmpty());
@@ -130,8 +135,7 @@ public record Project(BuildTool tool, Path root, Path named, BuildSettings setti
 
     /** A prefix for commands that selects a JDK, unless the user has chosen one or the build runs on another machine. */
     String javaHome(Optional<Jdk> jdk) {
-        if (settings.environment().containsKey("JAVA_HOME")
-                || HostCommands.sharedDirectory().isPresent()) {
+        if (settings.environment().containsKey("JAVA_HOME") || LinuxContainer.isHere()) {
             return "";
         }
         return jdk.map(chosen -> "JAVA_HOME=" + ShellWords.quoted(chosen.home()) + " ")
