@@ -53,6 +53,8 @@
       <outputDirectory>lib</outputDirectory>
       <includes>
         <include>virtual-time</include>
+        <!-- From .ci/build-tracers. -->
+        <include>virtual-time-*</include>
       </includes>
       <fileMode>0755</fileMode>
       <directoryMode>0755</directoryMode>

@@ -15,6 +15,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -108,6 +109,33 @@ final class DockerImageIT {
         assertTrue(run.output().contains("1 of 1 test meets its expectations."), run.output());
         assertTrue(
                 run.output().contains("Warning: /results is not mounted, so the results will be lost"), run.output());
+    }
+
+    @Test
+    void aSolverWhoMountsOnlyTheSolutionGetsTheReportThere() throws Exception {
+        Path solution = Files.createDirectory(folder.resolve("solution"));
+        Files.copy(
+                Command.project().resolve("bench/src/test/resources/nodes/echo.sh"),
+                solution.resolve("echo.sh"),
+                StandardCopyOption.COPY_ATTRIBUTES);
+        own(solution, "1234:1234");
+
+        Command.docker(
+                        "run",
+                        "--rm",
+                        "-v",
+                        solution + ":/work",
+                        BenchImage.name(),
+                        "run",
+                        "gossip-glomers",
+                        "--node=./echo.sh",
+                        "--only=1")
+                .run()
+                .expect(0);
+
+        assertEquals(
+                "1234:1234",
+                owner(Archive.open(solution.resolve("results")).runs().get(0).resolve("report.html")));
     }
 
     @Test

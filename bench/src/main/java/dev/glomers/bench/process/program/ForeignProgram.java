@@ -31,10 +31,14 @@ public final class ForeignProgram {
     }
 
     private String builtForOther(String found) {
+        return "it is a program for " + found + "; build it for " + target();
+    }
+
+    /** This system and its processor, with the ways to compile for them elsewhere. */
+    public String target() {
         String here = system + " on " + machine;
         String howToBuild = WORDS.get("build " + here);
-        return "it is a program for " + found + "; build it for " + here
-                + (howToBuild == null ? "" : " (" + howToBuild + ")");
+        return here + (howToBuild == null ? "" : " (" + howToBuild + ")");
     }
 
     /** The system that a program is for, or a sentence about a file that is no program. Empty if it may be a script. */

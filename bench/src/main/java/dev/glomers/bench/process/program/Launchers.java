@@ -9,6 +9,7 @@ import java.security.CodeSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The commands that start our programs, in a checkout or in an installation. */
 public final class Launchers {
@@ -121,8 +122,12 @@ public final class Launchers {
         // A program that uses this library finds it in an installation.
         Path home = home().or(() -> SearchPath.ours().find("glomers").flatMap(Launchers::installation))
                 .orElse(Path.of("").toAbsolutePath());
-        Path inPackage = home.resolve("lib/virtual-time");
-        return Files.isExecutable(inPackage) ? inPackage : home.resolve("tracer/build/virtual-time");
+        // A release has one for each processor.
+        return Stream.of("lib/virtual-time-" + System.getProperty("os.arch"), "lib/virtual-time")
+                .map(home::resolve)
+                .filter(Files::isExecutable)
+                .findFirst()
+                .orElse(home.resolve("tracer/build/virtual-time"));
     }
 
     private static Optional<Path> installation(Path command) {

@@ -1,5 +1,6 @@
 package dev.glomers.runner.programs.build;
 
+import dev.glomers.bench.process.program.ForeignProgram;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.programs.choice.Candidates;
 import dev.glomers.runner.programs.choice.CompiledSources;
@@ -111,7 +112,10 @@ public final class BuildSteps {
             } else if (!hasBuiltFiles) {
                 throw new UnusableNodeException(
                         "a project in " + project.root() + ", but no " + missing.get() + " in the PATH",
-                        "install it, or name a node that is already built");
+                        "install it, or name a node that is already built"
+                                + (project.makesMachineCode()
+                                        ? " for " + ForeignProgram.here().target()
+                                        : ""));
             } else if (Files.isDirectory(named)
                     && files.startable().stream().noneMatch(file -> mayComeFrom(project, file))) {
                 missingTools.put(project.root(), "there is no " + missing.get() + " in the PATH");
