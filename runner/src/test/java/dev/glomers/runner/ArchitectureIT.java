@@ -76,7 +76,7 @@ final class ArchitectureIT {
             // Running it.
             "session.{NodeProbe,Recovery,Session,SessionObserver}",
             "session.output",
-            "session.recording.Recording",
+            "session.recording.{RaceExplanation,Recording}",
             "simulation",
             "cli.common",
             "cli.screen",

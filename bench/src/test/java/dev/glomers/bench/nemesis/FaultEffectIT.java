@@ -65,10 +65,9 @@ class FaultEffectIT {
                         - traffic.sent(touches(window)).count();
                 long apart = traffic.received(touches(window)).distinct().count()
                         - traffic.sent(touches(window)).count();
-                // An idle reader takes the first copy at once. The second one comes with it if it is due earlier. That
-                // is so more than half of the time, since only the first waits for the sender's other messages.
+                // Each copy has its own hop, and reaches the idle reader only after it.
                 assertEquals(
-                        0.4, (double) apart / twice, 0.1, () -> apart + " apart, " + twice + " came twice: " + window);
+                        1, (double) apart / twice, 0.1, () -> apart + " apart, " + twice + " came twice: " + window);
             }
             if (traffic.sent(passesBy(window)).findAny().isPresent()) {
                 assertEquals(1, share(passesBy(window)), window::toString);

@@ -136,6 +136,8 @@ class RunningSimulationIT {
         Consumer<RunningSimulation> add = sim -> {
             sim.isolate("n1");
             sim.client("n1").call("add", 7);
+            // A message meets the partition at the end of its hop.
+            sim.runFor(Duration.ofMillis(5));
         };
         builtIn("g-set").drive(add.andThen(RunningSimulation::recoverAndFinish)).assertValid();
         builtIn("g-set")

@@ -46,6 +46,6 @@ final class GoNodeIT {
         String said = out.toString();
         assertEquals(ExitCode.MET.code(), exitCode, said);
         assertTrue(said.contains(", in virtual time. "), said);
-        assertTrue(said.contains("All 16 tests meet their expectations."), said);
+        assertTrue(said.contains("All 17 tests meet their expectations."), said);
     }
 }

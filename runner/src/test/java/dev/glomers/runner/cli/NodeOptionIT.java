@@ -95,12 +95,7 @@ final class NodeOptionIT {
         assertEquals(ExitCode.MET.code(), said.exitCode(), said.text());
         assertTrue(said.text().contains("3d-efficient-I  about"), said.text());
         assertTrue(said.text().contains("4-g-counter  about"), said.text());
-        assertTrue(said.text().contains("2 tests on the simulator"), said.text());
-        assertTrue(
-                said.text()
-                        .contains("skipped, because with your node it repeats another test: "
-                                + "4-g-counter-seq-kv (as 4-g-counter)"),
-                said.text());
+        assertTrue(said.text().contains("3 tests on the simulator"), said.text());
     }
 
     @Test

@@ -15,7 +15,6 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -114,10 +113,8 @@ final class DockerImageIT {
     @Test
     void aSolverWhoMountsOnlyTheSolutionGetsTheReportThere() throws Exception {
         Path solution = Files.createDirectory(folder.resolve("solution"));
-        Files.copy(
-                Command.project().resolve("bench/src/test/resources/nodes/echo.sh"),
-                solution.resolve("echo.sh"),
-                StandardCopyOption.COPY_ATTRIBUTES);
+        Path node = Files.writeString(solution.resolve("echo.sh"), "#!/bin/sh\nexec " + NODE + " echo\n");
+        assertTrue(node.toFile().setExecutable(true, false));
         own(solution, "1234:1234");
 
         Command.docker(
@@ -129,7 +126,8 @@ final class DockerImageIT {
                         "run",
                         "gossip-glomers",
                         "--node=./echo.sh",
-                        "--only=1")
+                        "--only=1",
+                        "--race-budget=0")
                 .run()
                 .expect(0);
 

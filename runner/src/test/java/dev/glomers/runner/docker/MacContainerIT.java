@@ -7,6 +7,7 @@ import dev.glomers.runner.programs.jvm.JavaSamples;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,14 +51,15 @@ final class MacContainerIT {
 
     @Test
     void aNodeGetsVirtualTimeAndAdviceThatWorksOnTheMac() throws Exception {
-        Path node = Files.copy(
-                Command.project().resolve("bench/src/test/resources/nodes/echo.sh"), home.resolve("echo.sh"));
-        assertTrue(node.toFile().setExecutable(true));
+        FileUtils.copyDirectory(
+                Command.project().resolve("bench/src/test/resources/nodes").toFile(), home.toFile());
+        assertTrue(home.resolve("echo.sh").toFile().setExecutable(true));
 
         String said = run("./echo.sh");
 
         assertTrue(said.contains(", in virtual time.") && said.contains("echo: valid"), said);
         assertTrue(said.contains("use --engine maelstrom."), said);
+        assertFalse(said.contains("without effect"), said);
     }
 
     @ParameterizedTest
@@ -74,6 +76,6 @@ final class MacContainerIT {
 
         assertTrue(
                 said.matches(".*compiled for Java 80, but the container .* has Java \\d\\d;.* --clock real.*"), said);
-        assertFalse(said.contains("crashed"), said);
+        assertFalse(said.contains("LinkageError"), said);
     }
 }

@@ -2,11 +2,11 @@ package dev.glomers.bench.process.cache;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.glomers.bench.process.tracer.Monitoring;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.Collections;
@@ -46,9 +46,6 @@ public final class UsedFiles {
 
     private static final String SEPARATOR = "\0";
 
-    /** An entry without a path. See {@link #noteChance}. */
-    private static final String CHANCE = "?";
-
     /** The tracer has made the paths of a node that begin with this text. */
     private static final String OF_TRACER = "/run/.";
 
@@ -69,7 +66,7 @@ public final class UsedFiles {
             if (entry.isEmpty() || entry.contains(DERIVED)) {
                 continue;
             }
-            if (entry.equals(CHANCE)) {
+            if (entry.equals(Monitoring.CHANCE)) {
                 noteChance();
                 continue;
             }
@@ -106,11 +103,6 @@ public final class UsedFiles {
     /** Records that the real clock, the free memory or another program may have decided the result, and not only these files. */
     public void noteChance() {
         dependsOnChance = true;
-    }
-
-    /** The same for a list to which tracers are still writing. */
-    public static void noteChanceIn(Path list) throws IOException {
-        Files.writeString(list, CHANCE + SEPARATOR, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
     public boolean dependsOnChance() {

@@ -1,10 +1,11 @@
 package dev.glomers.bench.process.tracer;
 
-import dev.glomers.bench.process.cache.UsedFiles;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.support.store.SyscallRecords;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,6 +22,9 @@ import org.apache.commons.io.function.Uncheck;
  */
 public record Monitoring(
         String nodeId, Duration computeLimit, Optional<SyscallRecords> records, Optional<Path> usedFiles) {
+
+    /** In the list of used files, this entry says that the real clock or the machine may have decided the result. */
+    public static final String CHANCE = "?";
 
     /** Returns the tracer's options for the next life of the node. */
     List<String> tracerFlags(TemporaryDirectory temporary) throws IOException {
@@ -39,8 +43,9 @@ public record Monitoring(
         return flags;
     }
 
-    /** See {@link UsedFiles#noteChance}. */
+    /** Adds {@link #CHANCE} to the list, to which tracers may still be writing. */
     void noteChance() {
-        usedFiles.ifPresent(list -> Uncheck.accept(UsedFiles::noteChanceIn, list));
+        usedFiles.ifPresent(list -> Uncheck.run(
+                () -> Files.writeString(list, CHANCE + '\0', StandardOpenOption.CREATE, StandardOpenOption.APPEND)));
     }
 }

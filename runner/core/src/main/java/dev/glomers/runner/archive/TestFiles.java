@@ -1,6 +1,5 @@
 package dev.glomers.runner.archive;
 
-import dev.glomers.runner.programs.files.ContentDigest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apache.commons.io.FileUtils;
 
 /** Copies the files of an archived test to another one, as long as they are what they were. */
 public final class TestFiles {
@@ -37,12 +37,17 @@ public final class TestFiles {
                 if (bytes > MAX_BYTES || !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
                     return Optional.empty();
                 }
-                digests.put(name.toString(), ContentDigest.of(file));
+                digests.put(name.toString(), checksumOf(file));
             }
             return Optional.of(digests);
         } catch (IOException | UncheckedIOException e) {
             return Optional.empty();
         }
+    }
+
+    /** This only has to notice damage. */
+    private static String checksumOf(Path file) throws IOException {
+        return Files.size(file) + " " + FileUtils.checksumCRC32(file.toFile());
     }
 
     /** Returns false if a file has another digest. Some of the others may have been copied by then. */
@@ -59,7 +64,7 @@ public final class TestFiles {
                 Files.createDirectories(target.resolveSibling(""));
                 Files.copy(source, target);
             }
-            if (!ContentDigest.of(isCopied ? target : source).equals(file.getValue())) {
+            if (!checksumOf(isCopied ? target : source).equals(file.getValue())) {
                 return false;
             }
         }

@@ -11,6 +11,7 @@ import java.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -50,13 +51,20 @@ public record Terminal(PrintWriter out, boolean isInteractive, boolean hasColour
 
     /** The terminal of this process. It has colours unless NO_COLOR is set. */
     static Terminal ofProcess(PrintWriter out) {
-        if (!isTerminal()) {
+        if (out instanceof Unseen || !isTerminal()) {
             return plain(out);
         }
         boolean isPlain =
                 !Objects.requireNonNullElse(System.getenv("NO_COLOR"), "").isEmpty()
                         || "dumb".equals(System.getenv("TERM"));
         return new Terminal(out, true, !isPlain, widthOfProcess());
+    }
+
+    /** The output of a command that nobody sees, and that must therefore ask no question. */
+    public static final class Unseen extends PrintWriter {
+        public Unseen() {
+            super(Writer.nullWriter());
+        }
     }
 
     /** Output to a file or a pipe. */

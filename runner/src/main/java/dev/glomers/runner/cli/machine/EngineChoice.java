@@ -147,7 +147,9 @@ public final class EngineChoice {
             if (!(engine instanceof DockerEngine)) {
                 idle.put("--node-memory", "it needs Maelstrom in Docker");
                 // On macOS, the simulator moves into a container of that image.
-                if (!LinuxContainer.isNeeded() && !Home.find().isImage()) {
+                if (!LinuxContainer.isNeeded()
+                        && !LinuxContainer.isHere()
+                        && !Home.find().isImage()) {
                     idle.put("--image", "it needs Maelstrom in Docker");
                 }
             }

@@ -11,9 +11,10 @@ record ShellProfile(String file, boolean isOfFish) {
     static ShellProfile of(Map<String, String> variables, Path home) {
         String shell = variables.getOrDefault("SHELL", "").replaceFirst(".*/", "");
         String file = switch (shell) {
+            // shell: this name is only compared
             case "zsh" -> variables.getOrDefault("ZDOTDIR", "~") + "/.zshrc";
             case "fish" -> variables.getOrDefault("XDG_CONFIG_HOME", "~/.config") + "/fish/config.fish";
-            // bash reads only the first of its three files that exists.
+            // shell: bash reads only the first of its three files that exists.
             case "bash" ->
                 "~/"
                         + Stream.of(".bash_profile", ".bash_login")

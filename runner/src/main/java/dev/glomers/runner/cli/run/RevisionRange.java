@@ -11,11 +11,9 @@ import dev.glomers.runner.experiment.NodeInGit;
 import dev.glomers.runner.search.bisect.Revisions;
 import dev.glomers.runner.support.UserError;
 import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -31,13 +29,6 @@ record RevisionRange(GlomersCommand caller, String range, NodeInGit node) {
     /** These name one run, or one file that each run would overwrite. */
     private static final List<String> FLAGS_OF_ONE_RUN =
             List.of("--resume", "--junit", "--summary", "--shard", "--log-format");
-
-    private static final AtomicBoolean IS_RUNNING = new AtomicBoolean();
-
-    /** Whether this is the run of one commit of a range. Nobody sees its screen, so it must not ask a question. */
-    static boolean isRunning() {
-        return IS_RUNNING.get();
-    }
 
     static boolean isRange(String revision) {
         return revision.contains(DOTS);
@@ -62,7 +53,7 @@ record RevisionRange(GlomersCommand caller, String range, NodeInGit node) {
         for (String commit : commits) {
             List<String> arguments = argumentsFor(commit);
             ProcessArguments.set(arguments);
-            ExitCode code = runUnseen(arguments);
+            ExitCode code = execute(arguments, new Terminal.Unseen());
             if (code != ExitCode.MET && code != ExitCode.MISSED && code != ExitCode.NOT_JUDGED) {
                 return code;
             }
@@ -106,15 +97,6 @@ record RevisionRange(GlomersCommand caller, String range, NodeInGit node) {
         arguments.replaceAll(
                 word -> word.equals(range) ? commit : word.equals(FLAG + "=" + range) ? FLAG + "=" + commit : word);
         return arguments;
-    }
-
-    private ExitCode runUnseen(List<String> arguments) {
-        IS_RUNNING.set(true);
-        try {
-            return execute(arguments, new PrintWriter(Writer.nullWriter()));
-        } finally {
-            IS_RUNNING.set(false);
-        }
     }
 
     private ExitCode execute(List<String> arguments, PrintWriter out) {

@@ -335,7 +335,7 @@ public final class RunCommand extends ArchiveCommand {
         if (extension.isGiven()) {
             archived = Optional.of(choice.of(extension));
         } else {
-            boolean asks = !fresh.isGiven() && !resume.isGiven() && !RevisionRange.isRunning();
+            boolean asks = !fresh.isGiven() && !resume.isGiven();
             archived = asks ? choice.offered(this) : choice.of(resume, repeats != null);
         }
         return archived.map(run -> continuation.open(run, terminal()))

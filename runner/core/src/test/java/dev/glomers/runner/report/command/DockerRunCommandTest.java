@@ -84,7 +84,7 @@ final class DockerRunCommandTest {
     @Test
     void aCellOfTheBenchWithAShippedExperimentNeedsNoFiles() {
         assertEquals(
-                START + "glomers run echo --engine simulator --cell 1a --seed 7",
+                START + "glomers run echo --engine simulator --cell 1a --seed 7 --fresh",
                 only(ways("embedded", SHIPPED, Map.of(), "run echo")).glomers());
     }
 
@@ -102,7 +102,7 @@ final class DockerRunCommandTest {
 
         assertEquals(
                 START + "-e MAELSTROM_PLOTS=all glomers-node:1-2 run echo --engine maelstrom --cell 1a --clock virtual"
-                        + " --seed 7 --harness-memory=300MiB --no-maelstrom-patch --quick",
+                        + " --seed 7 --fresh --harness-memory=300MiB --no-maelstrom-patch --quick",
                 way.glomers());
         assertFalse(way.note().contains("differ"), way.note());
     }
@@ -119,7 +119,7 @@ final class DockerRunCommandTest {
 
         assertEquals(
                 START + "-v '/my work:/my work:ro' -v '/my work/a:/node:ro' -e GLOMERS_BUILDS=skip glomers"
-                        + " run '/my work/echo.yaml' --engine local --cell 1a --seed 7",
+                        + " run '/my work/echo.yaml' --engine local --cell 1a --seed 7 --fresh",
                 way.glomers());
         assertTrue(way.note().contains("on the real clock, so the history will differ"), way.note());
     }
@@ -131,7 +131,7 @@ final class DockerRunCommandTest {
 
         assertEquals(
                 START
-                        + "-v \"$PWD\"/echo.yaml:/echo.yaml:ro glomers run /echo.yaml --engine simulator --cell 1a --seed 7",
+                        + "-v \"$PWD\"/echo.yaml:/echo.yaml:ro glomers run /echo.yaml --engine simulator --cell 1a --seed 7 --fresh",
                 only(ways("embedded", inputs, Map.of(), "run /echo.yaml")).glomers());
     }
 }

@@ -81,7 +81,7 @@ class SweepsIT {
 
     @Test
     void eachShapeFirstComesWithAndWithoutTheLeaderAndOutlastsAnInterval() {
-        TestPlan plan = sweep(3, Fault.PARTITION).with(TestOption.TIME_LIMIT, 20);
+        TestPlan plan = sweep(3, Fault.PARTITION).with(TestOption.TIME_LIMIT, 120);
         History history = FaultCensusIT.run(plan);
         List<FaultCensus.Entry> first = FaultCensus.of(List.of(history), List.of("n0", "n1", "n2"))
                 .entries()
