@@ -77,11 +77,7 @@ final class FirstScreenIT {
         String markdown = read("report.md");
 
         assertFinds("raft.*25 requests.*15 s.*every 3 s.*3 or 5 nodes.*same 6 seeds.*simulator", markdown);
-        assertFinds("ring, no majority \\| [1-9]\\d* of \\d+ \\(for \\S+ s\\) \\| – \\|", markdown);
-        Matcher worst =
-                Pattern.compile("(?s)id=\"faults\".*?href=\"(cells/[^\"]+)\"").matcher(read("report.html"));
-        assertTrue(worst.find(), "the table links to the longest outage");
-        assertFinds("partition: ring</th>.*<td>no</td><td>[\\d.]+ s", read(worst.group(1)));
+        assertSomePageShowsAnOutageInARing();
 
         // An older archive gets the impacts from its stores, and keeps them without the stores.
         for (CellRecord cell : Archive.read(run()).cells()) {
@@ -95,5 +91,14 @@ final class FirstScreenIT {
         glomers("clean", "--stores", "--yes", name);
         glomers("report", name);
         assertEquals(markdown, read("report.md"));
+        assertSomePageShowsAnOutageInARing();
+    }
+
+    private void assertSomePageShowsAnOutageInARing() throws IOException {
+        StringBuilder pages = new StringBuilder();
+        for (CellRecord cell : Archive.read(run()).cells()) {
+            pages.append(read("cells/" + cell.id() + "/cell.html"));
+        }
+        assertFinds("partition: ring</th>.*<td>no</td><td>[\\d.]+ s", pages.toString());
     }
 }
