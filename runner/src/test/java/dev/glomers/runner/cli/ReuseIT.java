@@ -218,7 +218,7 @@ final class ReuseIT {
                 second.screen());
         assertTrue(Files.readString(newest().resolve("report.md")).contains("from echo/" + earlier.getFileName()));
         assertEquals(List.of(), Schemas.complaints(newest()));
-        assertEquals(0, Printed.by("replay", test().toString()).exitCode());
+        assertEquals(0, Printed.by("replay", test().toString(), "--results=" + folder.resolve("replays")).exitCode());
         assertReused(true, run());
     }
 
@@ -323,7 +323,7 @@ final class ReuseIT {
         run();
         assertNotEquals(earlier, newest());
 
-        Printed compared = Printed.by("compare", earlier.toString(), newest().toString());
+        Printed compared = Printed.by("compare", earlier.toString(), newest().toString(), "--results=" + archive);
 
         assertTrue(compared.out().contains("both runs have the same tests"), compared::toString);
     }

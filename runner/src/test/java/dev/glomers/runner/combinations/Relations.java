@@ -50,7 +50,9 @@ final class Relations {
         // A search that ends after a given time depends on the machine.
         boolean isKnown = !combination.defect().isEdit() && !combination.searchesForRaces();
         require(!again.isRefusal(), "The second run is refused.");
-        require(!isKnown || ran == 0, ran + " tests have run again, although the node has not changed.");
+        // The signal may have touched a test that ended just then, so its result is not kept.
+        int doubtful = combination.interruption() == Interruption.IN_TESTS ? 1 : 0;
+        require(!isKnown || ran <= doubtful, ran + " tests have run again, although the node has not changed.");
     }
 
     void checkLast(Outcome outcome) throws IOException, InterruptedException {

@@ -3,6 +3,7 @@ package dev.glomers.runner.search.hunt;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.TreeMap;
 import dev.glomers.bench.hunt.Sweeps;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultTiming;
@@ -83,18 +84,15 @@ class SweepsIT {
     void eachShapeFirstComesWithAndWithoutTheLeaderAndOutlastsAnInterval() {
         TestPlan plan = sweep(3, Fault.PARTITION).with(TestOption.TIME_LIMIT, 120);
         History history = FaultCensusIT.run(plan);
-        List<FaultCensus.Entry> first = FaultCensus.of(List.of(history), List.of("n0", "n1", "n2"))
+        // Each may come twice in a row.
+        Map<String, Double> firstSeconds = new TreeMap<>();
+        FaultCensus.of(List.of(history), List.of("n0", "n1", "n2"))
                 .entries()
-                .subList(0, 8);
+                .subList(0, 8)
+                .forEach(entry -> firstSeconds.putIfAbsent(entry.shape() + " " + entry.victims().contains("n1"), entry.seconds()));
 
-        assertEquals(
-                List.of("link false", "link true", "one false", "one true"),
-                first.stream()
-                        .map(entry -> entry.shape() + " " + entry.victims().contains("n1"))
-                        .distinct()
-                        .sorted()
-                        .toList());
-        assertTrue(first.stream().allMatch(entry -> entry.seconds() >= 1), first::toString);
+        assertEquals(Set.of("link false", "link true", "one false", "one true"), firstSeconds.keySet());
+        assertTrue(firstSeconds.values().stream().allMatch(seconds -> seconds >= 1), firstSeconds::toString);
         assertEquals(history.nemesisOps(), FaultCensusIT.run(plan).nemesisOps());
     }
 
