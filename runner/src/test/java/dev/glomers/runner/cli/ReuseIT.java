@@ -218,7 +218,10 @@ final class ReuseIT {
                 second.screen());
         assertTrue(Files.readString(newest().resolve("report.md")).contains("from echo/" + earlier.getFileName()));
         assertEquals(List.of(), Schemas.complaints(newest()));
-        assertEquals(0, Printed.by("replay", test().toString(), "--results=" + folder.resolve("replays")).exitCode());
+        assertEquals(
+                0,
+                Printed.by("replay", test().toString(), "--results=" + folder.resolve("replays"))
+                        .exitCode());
         assertReused(true, run());
     }
 

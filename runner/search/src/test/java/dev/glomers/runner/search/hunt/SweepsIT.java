@@ -3,7 +3,6 @@ package dev.glomers.runner.search.hunt;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.TreeMap;
 import dev.glomers.bench.hunt.Sweeps;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultTiming;
@@ -28,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,7 +89,8 @@ class SweepsIT {
         FaultCensus.of(List.of(history), List.of("n0", "n1", "n2"))
                 .entries()
                 .subList(0, 8)
-                .forEach(entry -> firstSeconds.putIfAbsent(entry.shape() + " " + entry.victims().contains("n1"), entry.seconds()));
+                .forEach(entry -> firstSeconds.putIfAbsent(
+                        entry.shape() + " " + entry.victims().contains("n1"), entry.seconds()));
 
         assertEquals(Set.of("link false", "link true", "one false", "one true"), firstSeconds.keySet());
         assertTrue(firstSeconds.values().stream().allMatch(seconds -> seconds >= 1), firstSeconds::toString);
