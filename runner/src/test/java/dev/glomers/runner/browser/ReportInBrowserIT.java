@@ -203,13 +203,13 @@ final class ReportInBrowserIT {
     }
 
     @Test
-    void theChartIsOnTheFirstScreenAndTheFaultsAndTheTestsFollow() {
+    void theChartIsOnTheFirstScreenAndTheTestsFollow() {
         var chart = report(repeats, 1280).the(".finding .plot").getRect();
         assertTrue(chart.getY() < 600, () -> chart.getY() + " px");
         // Four failures and a warning come before this chart.
         assertTrue(report(broadcast, 1280).the(".finding .plot").getRect().getY() < 750);
         assertEquals(
-                List.of("overview", "faults", "tests"),
+                List.of("overview", "tests", "provenance"),
                 browser.script("return [...document.querySelectorAll('main > [id]')].slice(0, 3).map(it => it.id)"));
     }
 

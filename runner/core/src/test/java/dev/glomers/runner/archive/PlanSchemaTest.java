@@ -75,7 +75,8 @@ final class PlanSchemaTest {
     }
 
     @Test
-    void thePlanOfASystemConformsAndIsReadBackUnchanged(@TempDir Path directory) throws IOException {
+    void thePlanOfASystemConformsAndIsReadBackUnchanged(@TempDir(factory = PlainTempDir.class) Path directory)
+            throws IOException {
         Files.writeString(directory.resolve("system.yaml"), """
                 services:
                   worker: {command: [/bin/cat], ready: {log: up}, user: nobody, restart: always}
@@ -115,7 +116,8 @@ final class PlanSchemaTest {
     }
 
     @Test
-    void theDocumentsExampleCanBeLoadedAndIsStoredInTheSameFormat(@TempDir Path directory) throws IOException {
+    void theDocumentsExampleCanBeLoadedAndIsStoredInTheSameFormat(@TempDir(factory = PlainTempDir.class) Path directory)
+            throws IOException {
         String example = Files.readString(Path.of("../../docs/examples/plan.json"));
         assertEquals(List.of(), errors(example));
         Files.writeString(directory.resolve("example.json"), example);
@@ -136,7 +138,7 @@ final class PlanSchemaTest {
     }
 
     @Test
-    void thePlanOfABuiltInProgramConforms(@TempDir Path directory) throws IOException {
+    void thePlanOfABuiltInProgramConforms(@TempDir(factory = PlainTempDir.class) Path directory) throws IOException {
         StoredPlan.write(
                 new TestDraft()
                         .workload("echo")

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.support.yaml.Problem;
 import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.PlainTempDir;
 import dev.glomers.runner.experiment.ExperimentReader.ReadResult;
 import dev.glomers.runner.experiment.NodeSetup.NodeBuild;
 import java.io.IOException;
@@ -22,7 +23,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,15 +33,8 @@ final class NodesTest {
         workload: broadcast
         """;
 
-    @TempDir
-    private Path temporary = Path.of("");
-
+    @TempDir(factory = PlainTempDir.class)
     private Path folder = Path.of("");
-
-    @BeforeEach
-    void findFolder() throws IOException {
-        folder = temporary.toRealPath();
-    }
 
     private ReadResult read(String yaml) {
         return new ExperimentReader(new ExperimentFiles(Path.of("experiments")))
