@@ -103,7 +103,12 @@ public record OwnNodes(Experiment experiment, List<Cell> leftOut) {
         }
         SortedMap<String, String> parameters = new TreeMap<>(Map.of(Parameters.PROGRAM, variant));
         String id = Cell.idOf(cell.id(), parameters, "");
+        // The id of the cell's twin changes in the same way.
+        Optional<SharedSeed> seed = cell.sharedSeed()
+                .map(shared -> new SharedSeed(
+                        shared.faultOptions(), shared.twin().map(twin -> Cell.idOf(twin, parameters, ""))));
         parameters.putAll(cell.parameters());
-        return copy(cell, set(Cell::id).to(id), set(Cell::parameters).to(parameters));
+        return copy(cell, set(Cell::id).to(id), set(Cell::parameters).to(parameters))
+                .withSharedSeed(seed);
     }
 }

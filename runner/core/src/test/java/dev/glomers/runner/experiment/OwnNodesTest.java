@@ -2,14 +2,17 @@ package dev.glomers.runner.experiment;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.runner.experiment.ExperimentReader.ReadResult;
+import dev.glomers.runner.run.CellTask;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 final class OwnNodesTest {
@@ -82,6 +85,20 @@ final class OwnNodesTest {
         assertEquals(
                 List.of("the argument mode", "the arguments in the key command", "the key build"),
                 replaced.droppedSettings());
+    }
+
+    @Test
+    void equalTestsShareTheirSeedForEachOfSeveralPrograms() {
+        NodeSpec.Command node = new NodeSpec.Command(MINE, List.of());
+        List<OwnNodes.Variant> programs = List.of(new OwnNodes.Variant("a", node), new OwnNodes.Variant("b", node));
+
+        Map<String, Long> seeds =
+                OwnNodes.in(OwnNodes.withSharedSeeds(experiment(SUITE)), cell -> programs).experiment().cells().stream()
+                        .collect(Collectors.toMap(Cell::id, cell -> CellTask.seedOf(cell, 1)));
+
+        assertEquals(seeds.get("3d-efficient,program=a"), seeds.get("3e-efficient,program=a"));
+        assertEquals(seeds.get("3d-efficient,program=b"), seeds.get("3e-efficient,program=b"));
+        assertNotEquals(seeds.get("3e-efficient,program=a"), seeds.get("3e-efficient,program=b"));
     }
 
     @Test
