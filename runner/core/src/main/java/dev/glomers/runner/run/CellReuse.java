@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -88,7 +89,7 @@ record CellReuse(RunContext context, Cell cell, PreparedTest task, Question ownT
                     .orElse(record);
             context.writer().writeCell(result);
             // The run with the original may be deleted.
-            new Offer(this, found.inputs(), start).ofWholeTest(record, test.grounds());
+            new Offer(this, found.inputs(), start, test.files().digests()).ofWholeTest(record, test.grounds());
             return result;
         });
     }
@@ -136,11 +137,15 @@ record CellReuse(RunContext context, Cell cell, PreparedTest task, Question ownT
                         context.identities().usedBy(cell),
                         Optional.of(context.writer().directory()))
                 .filter(any -> isSettled)
-                .map(inputs -> new Offer(this, inputs, context.identities().startOf(cell)));
+                .map(inputs -> new Offer(this, inputs, context.identities().startOf(cell), Map.of()));
     }
 
-    /** Makes the archived results of the cell known. They depend on these paths, as they were at this time. */
-    record Offer(CellReuse reuse, List<Path> inputs, Instant start) {
+    /**
+     * Makes the archived results of the cell known. They depend on these paths, as they were at this time.
+     *
+     * @param checked the digests of the files that the cell has just taken from another test
+     */
+    record Offer(CellReuse reuse, List<Path> inputs, Instant start, Map<String, String> checked) {
         void ofWholeTest(CellRecord record, KnownTest.Grounds grounds) {
             Path directory = reuse.context.directoryOf(reuse.cell);
             reuse.wholeTest().ifPresent(question -> add(question, record, grounds, directory));
@@ -152,13 +157,14 @@ record CellReuse(RunContext context, Cell cell, PreparedTest task, Question ownT
 
         private void add(Question question, CellRecord record, KnownTest.Grounds grounds, Path directory) {
             if (record.outcome() != Outcome.UNFINISHED) {
-                reuse.describe(record, grounds, directory)
+                reuse.describe(record, grounds, directory, checked)
                         .ifPresent(test -> reuse.known().add(question, new Known<>(test, inputs), start));
             }
         }
     }
 
-    private Optional<KnownTest> describe(CellRecord record, KnownTest.Grounds grounds, Path directory) {
+    private Optional<KnownTest> describe(
+            CellRecord record, KnownTest.Grounds grounds, Path directory, Map<String, String> checked) {
         String place =
                 archive().relativize(directory.toAbsolutePath().normalize()).toString();
         String origin = Objects.requireNonNullElse(
@@ -166,7 +172,7 @@ record CellReuse(RunContext context, Cell cell, PreparedTest task, Question ownT
         // Only servers have data files that are worth keeping.
         boolean isThinned =
                 TrimmedCell.isAt(directory) || thins(record) && task.plan().hasServers();
-        return TestFiles.digests(directory)
+        return TestFiles.digests(directory, checked)
                 .map(digests -> new KnownTest.Files(place, digests, denseTest(), isThinned))
                 .map(files -> KnownTest.of(cell, record, origin, grounds, files));
     }

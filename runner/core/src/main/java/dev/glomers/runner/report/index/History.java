@@ -105,10 +105,10 @@ public record History(List<Entry> runs) {
 
     /** The histories with at least two runs. That with the newest run comes first. */
     public static List<History> of(List<ListedRun> newestFirst) {
-        List<Entry> all = new ArrayList<>();
-        if (newestFirst.size() > 1) {
-            newestFirst.forEach(listed -> listed.measurements().ifPresent(run -> all.add(Entry.of(listed, run))));
-        }
+        List<Entry> all = newestFirst.parallelStream()
+                .filter(any -> newestFirst.size() > 1)
+                .flatMap(listed -> listed.measurements().map(run -> Entry.of(listed, run)).stream())
+                .toList();
         Collection<List<Entry>> alike = CellGroup.by(all, Entry::setting).values();
         alike.forEach(Collections::reverse);
         return alike.stream()

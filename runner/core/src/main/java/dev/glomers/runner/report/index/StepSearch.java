@@ -45,9 +45,10 @@ public record StepSearch(History history) {
         List<Candidate> candidates = new ArrayList<>();
         long places = 0;
         for (String configuration : history.configurations()) {
-            steps.addAll(ofPassRate(configuration));
+            int[] observing = history.observing(configuration).toArray();
+            steps.addAll(ofPassRate(configuration, observing));
             for (Metric metric : metrics) {
-                List<Point> points = history.observing(configuration)
+                List<Point> points = IntStream.of(observing)
                         .mapToObj(run -> new Point(run, Alternative.sample(repeats(run, configuration), metric)))
                         .filter(point -> point.sample().size() > 0)
                         .toList();
@@ -142,9 +143,9 @@ public record StepSearch(History history) {
     }
 
     /** A verdict is a fact, which needs no interval. */
-    private List<RunStep> ofPassRate(String configuration) {
+    private List<RunStep> ofPassRate(String configuration, int[] observing) {
         IntFunction<PassRate> rate = run -> new CellGroup(repeats(run, configuration)).passRate();
-        int[] runs = history.observing(configuration)
+        int[] runs = IntStream.of(observing)
                 .filter(run -> !rate.apply(run).isEmpty())
                 .toArray();
         double[] rates = IntStream.of(runs)
