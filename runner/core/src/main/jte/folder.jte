@@ -1,19 +1,28 @@
+@import dev.glomers.runner.report.Assets
 @import dev.glomers.runner.report.serve.DirectoryPage
 @param DirectoryPage page
-@template.frame(frame = page.frame(), content = @`
+!{String title = page.names().get(page.names().size() - 1);}
+@template.page(assets = Assets.DIRECTORY, title = title, content = @`
+<header class="bar">
+<nav aria-label="breadcrumbs"><a href="/"><b>Glomers</b></a>
+@for(int depth = 1; depth < page.names().size(); depth++)
+<span class="quiet">/</span> <a href="${DirectoryPage.address(page.names().subList(0, depth))}">${page.names().get(depth - 1)}</a>
+@endfor
+</nav>
+</header>
+<main>
 <section class="answer">
-<h1>${page.state().isEmpty() ? page.frame().title() : page.state()}</h1>
-@if(!page.report().isEmpty())
+<h1>${title}</h1>
+@if(!page.progress().isEmpty())
+<p class="headline">${page.progress()}</p>
+@elseif(!page.report().isEmpty())
 <p class="headline"><a href="${page.report()}">Read the report</a></p>
 @endif
 </section>
-@if(page.isBeingWritten())
-<div id="now" class="whole"></div>
-@endif
 <section>
 <h2>Files</h2>
 <div class="scroll" tabindex="0" role="region" aria-label="files">
-<table class="plain files">
+<table class="plain">
 <thead><tr><th scope="col">name</th><th scope="col">bytes</th><th scope="col">changed (UTC)</th></tr></thead>
 <tbody>
 @for(DirectoryPage.Entry entry : page.entries())
@@ -26,4 +35,4 @@
 <p class="quiet">and ${page.more()} more</p>
 @endif
 </section>
-`)
+</main>`)

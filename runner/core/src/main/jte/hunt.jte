@@ -1,5 +1,4 @@
 @import dev.glomers.runner.archive.HuntFailure
-@import dev.glomers.checkers.drawing.Chart
 @import dev.glomers.runner.report.hunt.ReportedFailure
 @import dev.glomers.runner.report.hunt.HuntReport
 @import dev.glomers.runner.archive.RunManifest
@@ -111,6 +110,9 @@
 </tbody>
 </table>
 </div>
+@if(page.behaviours() != null)
+<p>Behaviours: ${page.behaviours().describe()}</p>
+@endif
 !{var ignored = checklist.ignoredFields(Integer.MAX_VALUE);}
 @if(ignored.isPresent())
 <p>${ignored.get()}</p>
@@ -139,27 +141,6 @@
 </div>
 <p class="quiet">An injection point is a step of a node at which a fault can be injected. The least tried come first. A tried point can still hide a bug, and the table lacks the points that no test has reached.</p>
 @endif
-</section>
-@endif
-$unsafe{Chart.shapes()}
-@if(page.rates() != null)
-<section id="rates">
-<h2>${page.rates().heading()}</h2>
-<div class="chart">
-$unsafe{page.rates().chart().html()}
-</div>
-<p class="quiet">${page.rates().caption()}</p>
-</section>
-@endif
-@if(page.behaviours() != null)
-!{var growth = page.growth();}
-<section id="behaviours">
-<h2>${growth.heading()}</h2>
-<p>Behaviours: ${page.behaviours().describe()}</p>
-<div class="chart">
-$unsafe{growth.chart().html()}
-</div>
-<p class="quiet">${growth.caption()}</p>
 </section>
 @endif
 <section id="provenance">

@@ -8,7 +8,7 @@
 @import dev.glomers.runner.report.format.StatusMark
 @import dev.glomers.runner.archive.EngineNames
 @param ArchiveReport page
-@template.page(assets = page.isLive() ? Assets.LIVE_INDEX : Assets.INDEX, title = "Glomers: all runs", isLive = page.isLive(), content = @`
+@template.page(assets = Assets.INDEX, title = "Glomers: all runs", content = @`
 <header class="bar">
 <p><b>Glomers</b> <span>all runs</span></p>
 <button type="button" id="theme" hidden>theme: auto</button>
@@ -29,22 +29,20 @@ $unsafe{Chart.shapes()}
 @endfor
 </nav>
 @endif
+!{var saved = page.comparisonsIn(page.archive().folder());}
+@if(!saved.isEmpty())
+<p class="compared quiet">Comparisons: @for(var link : saved)<span><a href="${link.href()}">${link.text()}</a> </span>@endfor</p>
+@endif
 @for(String problem : page.problems())
 <p class="trouble">${problem}</p>
 @endfor
 </section>
-@if(page.isLive())
-<div id="now"></div>
-@endif
 @for(ArchiveReport.Section section : page.experiments())
 <section class="experiment" id="of-${section.name()}">
 <h2>${section.question()} <span class="quiet">${section.name()}</span></h2>
 @for(ArchiveReport.Answer answer : section.answers())
 <p><b class="sign ${answer.mark().label()}">${answer.mark().sign()}</b> @if(answer.link().isEmpty())${answer.verdict()}@else<a href="${answer.link()}">${answer.verdict()}</a>@endif <span class="quiet">${answer.origin()}</span></p>
 @endfor
-@if(!section.comparisons().isEmpty())
-<p class="compared quiet">Compared: @for(var link : section.comparisons())<span><a href="${link.href()}">${link.text()}</a> </span>@endfor</p>
-@endif
 @if(section.highlight().isPresent())
 @template.highlight(highlight = section.highlight().get())
 @endif

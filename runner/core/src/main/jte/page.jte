@@ -4,21 +4,22 @@
 @param String title
 @param String kind = null
 @param String images = "data:"
-@param boolean isLive = false
 @param Content content
 <!DOCTYPE html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; img-src $unsafe{images}$unsafe{isLive ? "; connect-src 'self'" : ""}">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; img-src $unsafe{images}">
 <meta name="color-scheme" content="light dark">
 <title>${title}</title>
 <style>$unsafe{assets.style()}</style>
 </head>
 <body class="${kind}">${content}
+@if(assets.hasScript())
 <script>
 $unsafe{assets.script()}
 </script>
+@endif
 </body>
 </html>

@@ -78,4 +78,4 @@ $unsafe{Markdown.block("", other.listing())}
 @endfor
 
 
-[report.html](report.html) has the charts, the entries for known-failures.yaml, each injection point and ignored field, and the versions and the machine of this hunt.
+[report.html](report.html) has the entries for known-failures.yaml, each injection point and ignored field, and the versions and the machine of this hunt.

@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What only a browser tells: whether the policies let our scripts run. */
+/** What only a browser tells: whether a page reloads itself, and whether the policies let our scripts run. */
 @NeedsChromium
 final class ServerInBrowserIT {
     @TempDir
@@ -32,16 +32,10 @@ final class ServerInBrowserIT {
         String run = "trial/" + writer.manifest().runId() + "/";
         try (ArchiveServer server = new ArchiveServer(archive, 0);
                 Browser browser = Browser.start()) {
-            browser.open(server.address(), 1280);
-            browser.await(
-                    "the run on the page of all",
-                    () -> browser.texts("#now h2")
-                            .equals(List.of("Running now: " + run.substring(0, run.length() - 1))));
-
             browser.open(server.address().resolve(run), 390);
-            browser.await("no cell", () -> headline(browser).startsWith("0 of 2 tests after "));
+            browser.await("no cell", () -> headline(browser).equals("0 of 2 tests have ended."));
             writer.writeCell(cells.get(0).record());
-            browser.await("a cell", () -> headline(browser).startsWith("1 of 2 tests after "));
+            browser.await("a cell", () -> headline(browser).equals("1 of 2 tests have ended."));
             writer.writeCell(cells.get(1).record());
             writer.writeEnd(SampleCells.START.plusSeconds(9));
             Reports.write(Archive.read(writer.directory()));

@@ -6,6 +6,7 @@ import dev.glomers.checkers.text.Plural;
 import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.AtomicFile;
+import dev.glomers.runner.archive.CellDirectory;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.HuntManifest;
 import dev.glomers.runner.archive.HuntRecord;
@@ -35,18 +36,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** {@code results/index.html}: the newest runs and hunts of all experiments. On a server, also those that still run. */
 public record ArchiveReport(
-        Archive archive, boolean isLive, String title, List<Section> experiments, List<String> problems) {
+        Archive archive, boolean isLive, String title, List<Section> experiments, Set<String> problems) {
     public static final String FILE = "index.html";
 
     /** The maximum number of runs that the page lists for each experiment. Its history has all of them. */
     private static final int SHOWN = 50;
 
     private static final int HUNTS_SHOWN = 30;
+    private static final String COMPARISONS = "{*compar*,fidelity}.{html,md}";
     private static final DateTimeFormatter DATE =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -55,7 +59,6 @@ public record ArchiveReport(
             String name,
             String question,
             List<Answer> answers,
-            List<RunComparisons.Link> comparisons,
             Optional<Highlight> highlight,
             List<HistoryChart> histories,
             List<Row> rows,
@@ -94,7 +97,9 @@ public record ArchiveReport(
             String grade,
             StatusMark mark,
             String remark,
-            List<RunComparisons.Link> comparisons) {}
+            List<Link> comparisons) {}
+
+    public record Link(String text, String href) {}
 
     /** @param link to the report, or to the directory on a server; may be empty */
     public record HuntRow(String link, HuntManifest hunt) {
@@ -141,9 +146,9 @@ public record ArchiveReport(
                 .filter(part -> !part.isEmpty())
                 .collect(joining(" and "))
                 .replaceFirst("^one", "One");
-        ArchiveReport page = new ArchiveReport(archive, isLive, title, new ArrayList<>(), new ArrayList<>());
-        RunComparisons comparisons = new RunComparisons(archive, isLive);
-        byExperiment.forEach((name, directories) -> page.add(name, directories, comparisons));
+        ArchiveReport page =
+                new ArchiveReport(archive, isLive, title, new ArrayList<>(), new ConcurrentSkipListSet<>());
+        byExperiment.forEach(page::add);
         page.experiments().sort(Comparator.comparingLong(section -> section.rank(archive)));
         return Assets.render("index.jte", page);
     }
@@ -152,19 +157,13 @@ public record ArchiveReport(
         return count == 0 ? "" : count == 1 ? "one " + what : Plural.of(count, what);
     }
 
-    private void add(String name, List<Path> directories, RunComparisons comparisons) {
-        List<ListedRun> runs = new ArrayList<>();
-        for (Path directory : directories) {
-            read(directory, RunTable::read)
-                    .ifPresent(table -> runs.add(new ListedRun(directory, address(directory), link(directory), table)));
-        }
-        List<Row> rows = new ArrayList<>();
-        for (int index = 0; index < Math.min(SHOWN, runs.size()); index++) {
-            ListedRun run = runs.get(index);
-            Optional<ListedRun> previous =
-                    runs.stream().skip(index + 1).filter(run::hasEngineOf).findFirst();
-            rows.add(row(run, comparisons.ofRow(run, previous)));
-        }
+    private void add(String name, List<Path> directories) {
+        // In parallel, since each run writes the index, and an archive may have hundreds.
+        List<ListedRun> runs = directories.parallelStream()
+                .flatMap(directory -> read(directory, RunTable::read).stream()
+                        .map(table -> new ListedRun(directory, address(directory), link(directory), table)))
+                .toList();
+        List<Row> rows = runs.stream().limit(SHOWN).map(this::row).toList();
         List<HuntRow> hunts = archive.huntsOf(name).stream()
                 .limit(HUNTS_SHOWN)
                 .flatMap(directory ->
@@ -179,7 +178,6 @@ public record ArchiveReport(
                         ? hunts.get(0).hunt().run().question()
                         : runs.get(0).summary().question(),
                 answers(runs, hunts),
-                comparisons.saved(newestOfEachHarness(runs)),
                 Highlight.of(runs),
                 History.of(runs).stream().map(HistoryChart::of).toList(),
                 rows,
@@ -212,7 +210,7 @@ public record ArchiveReport(
         return IfReadable.get(() -> reader.apply(directory), problem -> problems.add(SafeText.at(problem, 300)));
     }
 
-    private static Row row(ListedRun run, List<RunComparisons.Link> comparisons) {
+    private Row row(ListedRun run) {
         long met = run.table().met();
         long missed = run.table().count("grade", "missed");
         long unfinished = run.table().count(Outcome.UNFINISHED);
@@ -232,7 +230,23 @@ public record ArchiveReport(
         remarks.removeIf(String::isEmpty);
         String name =
                 Archive.experimentOf(run.directory()) + "/" + run.directory().getFileName();
-        return new Row(name, run.link(), run.summary(), grade, mark, String.join(", ", remarks), comparisons);
+        return new Row(
+                name,
+                run.link(),
+                run.summary(),
+                grade,
+                mark,
+                String.join(", ", remarks),
+                comparisonsIn(run.directory()));
+    }
+
+    /** The comparisons that the user has saved in a directory of the archive. */
+    public List<Link> comparisonsIn(Path directory) {
+        return IfReadable.get(() -> CellDirectory.list(directory, COMPARISONS)).orElse(List.of()).stream()
+                .filter(Files::isRegularFile)
+                .sorted()
+                .map(file -> new Link(String.valueOf(file.getFileName()), "./" + address(file)))
+                .toList();
     }
 
     private static StatusMark mark(ListedRun run) {

@@ -17,12 +17,10 @@ public enum Assets {
             "page run theme commands detail nodes table charts plot explorer marks start"),
     CELL("report charts", "page theme charts commands cell"),
     NODE("report node", ""),
-    HUNT("report charts hunt", "page theme charts hunt"),
+    HUNT("report hunt", "page theme hunt"),
     COMPARISON("charts compare", "page charts comparison"),
-    /** For the pages that only a server has. None of them has a chart. */
-    SERVER("report server", "page theme live"),
-    INDEX("report charts sidebyside explorer index", "page theme commands plot explorer history pick index"),
-    LIVE_INDEX("report server charts sidebyside explorer index", "page theme commands plot explorer history pick live");
+    DIRECTORY("report", ""),
+    INDEX("report charts sidebyside explorer index", "page theme commands plot explorer history pick index");
 
     private static final TemplateEngine TEMPLATES = TemplateEngine.createPrecompiled(ContentType.Html);
     private final String styles;
@@ -37,6 +35,10 @@ public enum Assets {
         return Stream.of(styles.split(" ", -1))
                 .map(name -> text(name + ".css") + (name.equals("charts") ? Chart.style() : ""))
                 .collect(joining());
+    }
+
+    public boolean hasScript() {
+        return !scripts.isEmpty();
     }
 
     public String script() {

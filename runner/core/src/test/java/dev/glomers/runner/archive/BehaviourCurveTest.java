@@ -58,7 +58,7 @@ final class BehaviourCurveTest {
     }
 
     @Test
-    void theReportHasTheCurve() throws IOException {
+    void theReportCountsTheBehaviours() throws IOException {
         Path hunt = hunt(row("a", 1, 1L));
         String page = Files.readString(HuntReport.write(HuntRecord.read(hunt), Archive.open(folder)));
 

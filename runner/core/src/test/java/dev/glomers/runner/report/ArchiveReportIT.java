@@ -146,7 +146,6 @@ final class ArchiveReportIT {
         Path newest = run("trial", "Does it hold?", 1, "a", "b", "c");
         Reports.write(Archive.read(newest));
         Files.writeString(folder.resolve("my comparison.html"), "trial/" + newest.getFileName());
-        Files.writeString(folder.resolve("compare.md"), "other/" + newest.getFileName());
 
         String page = page();
 
@@ -157,7 +156,6 @@ final class ArchiveReportIT {
                 "href=\"./my%20comparison.html\"")) {
             assertTrue(opening.contains(part), part + " is not in " + opening);
         }
-        assertFalse(page.contains("compare.md"), "it compares other runs");
     }
 
     private static Path movedToMaelstrom(Path run) throws IOException {
@@ -216,21 +214,11 @@ final class ArchiveReportIT {
     }
 
     @Test
-    void aRunLinksToItsComparisonWithThePreviousRunOfItsEngine() throws IOException {
-        String previous = "trial/" + run("trial", "?", 1, "a").getFileName();
-        String other = "trial/" + movedToMaelstrom(run("trial", "?", 1, "a")).getFileName();
-        String newest = "trial/" + run("trial", "?", 1, "a").getFileName();
-        Files.writeString(folder.resolve(newest + "/comparison.html"), previous + " " + newest);
-        Files.writeString(folder.resolve(newest + "/comparison-engines.html"), other + " " + newest);
+    void aRunLinksToTheComparisonsInItsDirectory() throws IOException {
+        String run = "trial/" + run("trial", "?", 1, "a").getFileName();
+        Files.writeString(folder.resolve(run + "/comparison-engines.html"), "");
 
-        String page = page();
-        String live = ArchiveReport.live(archive());
-
-        assertTrue(page.contains(newest + "/comparison.html\">with the previous run<"), page);
-        assertTrue(page.contains(newest + "/comparison-engines.html\">comparison-engines.html<"), page);
-        String query = "?base=%s&amp;run=%s".formatted(previous, newest).replace("/", "%2F");
-        assertTrue(live.contains(query + "\">with the previous run<"), live);
-        assertEquals(2, live.split("with the previous run", -1).length, "the other two are the first of their engines");
+        assertTrue(page().contains(run + "/comparison-engines.html\">comparison-engines.html<"), page());
     }
 
     @Test

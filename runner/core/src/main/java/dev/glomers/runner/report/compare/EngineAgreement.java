@@ -112,30 +112,12 @@ record EngineAgreement(RunComparison run, int tests, List<Difference> otherVerdi
             long outside = means.stream().filter(run::isOutsideBand).count();
             lines.add("Without faults, they are at most %s apart in %s of %s of messages and latency."
                     .formatted(Numbers.percent(FACTOR - 1), means.size() - outside, Plural.of(means.size(), "mean")));
-            if (outside > 0) {
-                lines.add(explainOutliers(outside));
+            if (outside > 0 && unexplained(means.stream()).isEmpty()) {
+                lines.add(
+                        "In the other %s, the tests of one engine vary as much from seed to seed.".formatted(outside));
             }
         }
         return lines;
-    }
-
-    /** Says whether the seeds can account for the means outside the band, and names the first for which they cannot. */
-    private String explainOutliers(long outside) {
-        List<JudgedMetric> unexplained = unexplained(means.stream());
-        if (unexplained.isEmpty()) {
-            return "In the other %s, the tests of one engine vary as much from seed to seed.".formatted(outside);
-        }
-        Difference first = unexplained.get(0).row();
-        if (outside == 1) {
-            return "The remaining one is %s in %s.".formatted(first.what(), first.where());
-        }
-        return "Variation between seeds does not account for %s of the other %s: %s in %s%s."
-                .formatted(
-                        unexplained.size(),
-                        outside,
-                        first.what(),
-                        first.where(),
-                        unexplained.size() == 1 ? "" : ", and " + (unexplained.size() - 1) + " more");
     }
 
     /** The headline, its evidence, and the leading difference. */

@@ -5,8 +5,11 @@ import dev.glomers.runner.archive.ArchiveException;
 import dev.glomers.runner.archive.PackedCells;
 import dev.glomers.runner.archive.TrimmedCell;
 import dev.glomers.runner.report.ArchiveReport;
+import dev.glomers.runner.report.Assets;
 import dev.glomers.runner.report.PackedRunPages;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -15,10 +18,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
- * Answers requests for paths in the archive: unchanged reports, lists of directories, pages for histories and logs,
- * comparisons, the pages of packed runs, and {@code ?progress}.
+ * Answers requests for paths in the archive: unchanged files, lists of directories, comparisons, and the pages of packed runs.
  */
 record ArchiveRoutes(Archive archive, ServedFiles servedFiles) {
     private static final Map<String, String> TYPES = Map.of(
@@ -28,11 +31,17 @@ record ArchiveRoutes(Archive archive, ServedFiles servedFiles) {
             "svg", "image/svg+xml",
             "png", "image/png");
     private static final String PLAIN_TEXT = "text/plain; charset=utf-8";
+    private static final String DOWNLOAD = "application/octet-stream";
+    private static final int PROBED_BYTES = 4_096;
+    /** How often a browser reloads the page of a run that has not ended. */
+    private static final String REFRESH_SECONDS = "3";
+    /** Browsers unpack and show these. Other packed files, such as the data of nodes, are downloads. */
+    private static final Pattern PACKED_TEXT = Pattern.compile(".*\\.(log|txt|edn)\\.gz");
     /** Browsers always request it. */
     private static final String ICON = "/favicon.ico";
 
     /** {@code <experiment>/<run-id>} */
-    private static final int DEPTH_OF_RUN = 2;
+    static final int DEPTH_OF_RUN = 2;
     /** {@code <experiment>/<run-id>/cells/<cell-id>/cell.html}. Deeper files are from harnesses and nodes. */
     private static final int DEPTH_OF_REPORTS = 5;
 
@@ -46,9 +55,7 @@ record ArchiveRoutes(Archive archive, ServedFiles servedFiles) {
             }
             // Reports link to the index by its file, which may be outdated or missing.
             if (names.isEmpty() || names.equals(List.of(ArchiveReport.FILE))) {
-                return request.query().containsKey("progress")
-                        ? Response.json(LiveRun.json(archive.runs()))
-                        : Response.page(ArchiveReport.live(archive), Response.REPORT_POLICY);
+                return Response.page(ArchiveReport.live(archive), Response.REPORT_POLICY);
             }
             if (request.path().equals(ICON)) {
                 return Response.icon();
@@ -61,9 +68,7 @@ record ArchiveRoutes(Archive archive, ServedFiles servedFiles) {
             if (found.isEmpty()) {
                 return Response.words(404, "Found nothing at " + request.path());
             }
-            return Files.isDirectory(found.get())
-                    ? directory(found.get(), names, request)
-                    : file(found.get(), names, request);
+            return Files.isDirectory(found.get()) ? directory(found.get(), names, request) : file(found.get());
         } catch (ArchiveException | IOException e) {
             return Response.words(500, String.valueOf(e.getMessage()));
         }
@@ -93,27 +98,29 @@ record ArchiveRoutes(Archive archive, ServedFiles servedFiles) {
     }
 
     private Response directory(Path directory, List<String> names, Request request) throws IOException {
-        boolean isRun = servedFiles.depth(directory) == DEPTH_OF_RUN && Files.exists(directory.resolve("run.json"));
-        if (request.query().containsKey("progress")) {
-            return Response.json(LiveRun.json(isRun ? List.of(directory) : List.of()));
-        }
         if (!request.path().endsWith("/")) {
-            return Response.moved(PageFrame.address(names));
+            return Response.moved(DirectoryPage.address(names));
         }
-        return PageFrame.page(
-                "folder.jte", DirectoryPage.of(directory, isRun, PageFrame.of(names), servedFiles, request.path()));
+        DirectoryPage page = DirectoryPage.of(directory, names, servedFiles);
+        Response response = Response.page(Assets.render("folder.jte", page), Response.POLICY_WITHOUT_SCRIPTS);
+        return page.progress().isEmpty() ? response : response.with("Refresh", REFRESH_SECONDS);
     }
 
-    private Response file(Path file, List<String> names, Request request) throws IOException {
+    private Response file(Path file) throws IOException {
         String name = String.valueOf(file.getFileName());
-        String type = TYPES.get(extension(name));
-        if (type == null && request.isOfReader() && TextLines.isText(file)) {
-            return PageFrame.page("lines.jte", LinesPage.of(file, PageFrame.of(names), request));
+        String policy =
+                servedFiles.depth(file) <= DEPTH_OF_REPORTS ? Response.REPORT_POLICY : Response.UNTRUSTED_POLICY;
+        if (PACKED_TEXT.matcher(name).matches()) {
+            return Response.file(file, PLAIN_TEXT, policy).with("Content-Encoding", "gzip");
         }
-        boolean isText = !name.endsWith(".gz") && TextLines.isText(file);
-        return Response.file(
-                file,
-                type != null ? type : isText ? PLAIN_TEXT : "application/octet-stream",
-                servedFiles.depth(file) <= DEPTH_OF_REPORTS ? Response.REPORT_POLICY : Response.UNTRUSTED_POLICY);
+        return Response.file(file, TYPES.getOrDefault(extension(name), isBinary(file) ? DOWNLOAD : PLAIN_TEXT), policy);
+    }
+
+    /** Guesses from the beginning, as git does. A log is text even if a node has written binary data into it. */
+    private static boolean isBinary(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return !file.toString().endsWith(".log")
+                    && new String(in.readNBytes(PROBED_BYTES), StandardCharsets.ISO_8859_1).contains("\0");
+        }
     }
 }

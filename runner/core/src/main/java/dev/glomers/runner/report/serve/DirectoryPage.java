@@ -1,11 +1,13 @@
 package dev.glomers.runner.report.serve;
 
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.Archive;
-import dev.glomers.runner.archive.ArchiveException;
 import dev.glomers.runner.archive.CellDirectory;
 import dev.glomers.runner.archive.DirectoryName;
-import dev.glomers.runner.archive.RunSummary;
+import dev.glomers.runner.archive.IfReadable;
+import dev.glomers.runner.archive.Outcome;
+import dev.glomers.runner.archive.RunTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,12 +19,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
- * The data of {@code folder.jte}, which lists a directory. The state is the question of a run, or why it can't be read.
+ * The data of {@code folder.jte}, which lists a directory.
+ *
+ * @param names its path in the archive
+ * @param progress empty unless it is a run that has not ended
  */
-public record DirectoryPage(
-        PageFrame frame, String state, boolean isBeingWritten, String report, List<Entry> entries, int more) {
+public record DirectoryPage(List<String> names, String progress, String report, List<Entry> entries, int more) {
     private static final int MAX_ENTRIES = 5_000;
     private static final List<String> REPORTS = List.of("report.html", "cell.html");
     private static final DateTimeFormatter DATE =
@@ -41,8 +46,7 @@ public record DirectoryPage(
         }
     }
 
-    static DirectoryPage of(Path directory, boolean isRun, PageFrame frame, ServedFiles servedFiles, String path)
-            throws IOException {
+    static DirectoryPage of(Path directory, List<String> path, ServedFiles servedFiles) throws IOException {
         List<String> names = CellDirectory.list(directory, "*").stream()
                 .map(file -> String.valueOf(file.getFileName()))
                 .filter(name -> !ServedFiles.isHidden(name))
@@ -50,26 +54,32 @@ public record DirectoryPage(
                 .toList();
         List<Entry> entries = new ArrayList<>();
         for (String name : names.subList(0, Math.min(MAX_ENTRIES, names.size()))) {
-            Optional<Path> found = servedFiles.find(path + name);
+            Optional<Path> found = servedFiles.find(String.join("/", path) + "/" + name);
             if (found.isPresent()) {
                 entries.add(Entry.of(name, found.get()));
             }
         }
         entries.sort(Comparator.comparing(entry -> !entry.name().endsWith("/")));
+        boolean isRunning = path.size() == ArchiveRoutes.DEPTH_OF_RUN && Archive.isBeingWritten(directory);
         return new DirectoryPage(
-                frame,
-                isRun ? state(directory) : "",
-                isRun && Archive.isBeingWritten(directory),
+                path,
+                isRunning ? progress(directory) : "",
                 REPORTS.stream().filter(names::contains).findFirst().orElse(""),
                 entries,
                 Math.max(0, names.size() - MAX_ENTRIES));
     }
 
-    private static String state(Path run) {
-        try {
-            return RunSummary.read(run).question();
-        } catch (ArchiveException e) {
-            return String.valueOf(e.getMessage());
-        }
+    private static String progress(Path run) {
+        return IfReadable.get(() -> RunTable.read(run))
+                .map(table -> "%s of %s have ended."
+                        .formatted(
+                                table.summary().planned() - table.count(Outcome.UNFINISHED),
+                                Plural.of(table.summary().planned(), "test")))
+                .orElse("It is still running.");
+    }
+
+    /** {@code /broadcast/20261123T103000Z/} */
+    public static String address(List<String> names) {
+        return names.stream().map(name -> DirectoryName.encoded(name) + "/").collect(Collectors.joining("", "/", ""));
     }
 }

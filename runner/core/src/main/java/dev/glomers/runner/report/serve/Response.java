@@ -23,7 +23,7 @@ record Response(int status, Map<String, String> headers, IOConsumer<OutputStream
     private static final String NO_OTHER_SITES = "; base-uri 'none'; form-action 'none'; frame-ancestors 'self'";
     /** What browsers allow reports to do, which have their own scripts. */
     static final String REPORT_POLICY = "default-src 'none'; style-src 'self' 'unsafe-inline'; "
-            + "script-src 'self' 'unsafe-inline'; connect-src 'self'; img-src 'self' data:; frame-src 'self'"
+            + "script-src 'self' 'unsafe-inline'; img-src 'self' data:; frame-src 'self'"
             + NO_OTHER_SITES;
 
     /** For files by harnesses and nodes. The only script that they can run is that of the bench's picture. */
@@ -31,11 +31,7 @@ record Response(int status, Map<String, String> headers, IOConsumer<OutputStream
             "sandbox allow-scripts; default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-"
                     + sha256(SpacetimeScript.text()) + "'; img-src data:" + NO_OTHER_SITES;
 
-    /** For a page with a single script. */
-    static String policyFor(String script) {
-        return "default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-" + sha256(script)
-                + "'; connect-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
-    }
+    static final String POLICY_WITHOUT_SCRIPTS = "default-src 'none'; style-src 'unsafe-inline'" + NO_OTHER_SITES;
 
     private static String sha256(String text) {
         return Base64.getEncoder().encodeToString(DigestUtils.sha256(text));
@@ -50,9 +46,7 @@ record Response(int status, Map<String, String> headers, IOConsumer<OutputStream
                         "Cache-Control", "no-cache",
                         "Referrer-Policy", "no-referrer",
                         // Other sites can't embed the reply as a picture or a script.
-                        "Cross-Origin-Resource-Policy", "same-origin",
-                        // Browsers get a page for a file, and programs get the file.
-                        "Vary", "Accept"),
+                        "Cross-Origin-Resource-Policy", "same-origin"),
                 body);
     }
 
@@ -62,10 +56,6 @@ record Response(int status, Map<String, String> headers, IOConsumer<OutputStream
 
     static Response words(int status, String text) {
         return text(status, "text/plain; charset=utf-8", text + "\n");
-    }
-
-    static Response json(String text) {
-        return text(200, "application/json", text);
     }
 
     static Response icon() {

@@ -1,6 +1,5 @@
 /**
- * The HTTP server of {@code glomers serve}, which shows the archive's reports, histories and logs, and the progress of
- * running experiments.
+ * The HTTP server of {@code glomers serve}, which shows the archive's reports, histories and logs.
  */
 @NullMarked
 package dev.glomers.runner.report.serve;

@@ -93,7 +93,6 @@ final class EngineAgreementTest {
                         "The simulator and Maelstrom agree on the verdicts, but may differ in some measurements.",
                         "  They give the same verdict in 3 of 3 tests that ran on both.",
                         "  Without faults, they are at most 25 % apart in 1 of 2 means of messages and latency.",
-                        "  The remaining one is median stable latency in nemesis=none,node-count=3.",
                         "  ? may be chance: median stable latency in 2 configurations with no faults: Maelstrom 9 ms, simulator 180 ms."),
                 report.agreement());
         String page = report.as(

@@ -11,17 +11,18 @@ import dev.glomers.runner.archive.RunWriter;
 import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.archive.SampleRuns;
 import dev.glomers.runner.report.Reports;
-import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,12 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 final class ArchiveServerIT {
-    private static final Pattern LINE = Pattern.compile("<li id=\"L(\\d+)\"");
-
     @TempDir
     private Path folder = Path.of("");
 
@@ -61,13 +58,6 @@ final class ArchiveServerIT {
         Path file = archive.folder().resolve(path);
         Files.createDirectories(file.resolveSibling(""));
         return file;
-    }
-
-    private static List<String> numbers(Pattern pattern, Asked page) {
-        return pattern.matcher(page.body())
-                .results()
-                .map(match -> match.group(1))
-                .toList();
     }
 
     @Test
@@ -179,75 +169,26 @@ final class ArchiveServerIT {
     }
 
     @Test
-    void aLogOfFiftyMegabytesIsShownInPieces() throws IOException {
-        int count = 500_000;
-        Path log = file("trial/jepsen.log");
-        try (BufferedWriter out = Files.newBufferedWriter(log)) {
-            for (int number = 1; number <= count; number++) {
-                out.write("line " + number + (number % 100_000 == 0 ? " has a needle" : "") + " ".repeat(90) + "\n");
-            }
+    void aBrowserUnpacksAndShowsAPackedHistory() throws IOException {
+        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(file("trial/history.edn.gz")))) {
+            out.write("{:f :read}".getBytes(StandardCharsets.UTF_8));
         }
-        assertTrue(Files.size(log) > 50_000_000);
 
-        Asked piece = read("/trial/jepsen.log?from=400000");
+        URLConnection answer =
+                server.address().resolve("/trial/history.edn.gz").toURL().openConnection();
 
-        List<String> lines = numbers(LINE, piece);
-        assertEquals(1_000, lines.size());
-        assertEquals("400000", lines.get(0));
-        assertTrue(piece.body().contains("lines 400,000 to 400,999 of 500,000"), piece.body());
-        assertTrue(piece.body().contains("href=\"?from=399000\" rel=\"prev\""));
-        assertTrue(piece.body().contains("href=\"?from=401000\" rel=\"next\""));
-        assertTrue(piece.body().contains("href=\"?from=499001\">last"));
-        assertEquals(
-                List.of("100000", "200000", "300000", "400000", "500000"),
-                numbers(LINE, read("/trial/jepsen.log?find=A+NEEDLE")));
-    }
-
-    private static String op(int index, int process, String type, String f) {
-        return "{:index %d, :time %d, :type :%s, :process %d, :f :%s, :value %d}"
-                .formatted(index, index * 1_000_000L, type, process, f, index * 10);
-    }
-
-    /** Two processes, which take turns; process 1 reads, process 0 writes; each op takes 2 ms. */
-    private static List<String> ops(int count) {
-        List<String> ops = new ArrayList<>();
-        for (int index = 0; index < count; index++) {
-            ops.add(op(index, index % 2, index % 4 < 2 ? "invoke" : "ok", index % 2 == 0 ? "write" : "read"));
+        assertEquals("text/plain; charset=utf-8", answer.getContentType());
+        assertEquals("gzip", answer.getContentEncoding());
+        try (InputStream in = new GZIPInputStream(answer.getInputStream())) {
+            assertEquals("{:f :read}", new String(in.readAllBytes(), StandardCharsets.UTF_8));
         }
-        return ops;
-    }
-
-    private void writeHistory(String path, List<String> lines) throws IOException {
-        Path file = file(path);
-        try (OutputStream raw = Files.newOutputStream(file);
-                OutputStream out = path.endsWith(".gz") ? new GZIPOutputStream(raw) : raw) {
-            out.write((String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8));
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"history.edn", "history.edn.gz"})
-    void aHistoryIsSearchedLikeALog(String name) throws IOException {
-        writeHistory("trial/" + name, ops(8_000));
-
-        Asked reads = read("/trial/" + name + "?find=%3Aok%2C+%3Aprocess+1&from=1000");
-
-        assertEquals(List.of("1000", "1004", "1008"), numbers(LINE, reads).subList(0, 3));
-        assertTrue(reads.body().contains("2,000 lines have this"), reads.body());
-        assertTrue(reads.body().contains("href=\"?find=%3Aok%2C%20%3Aprocess%201&amp;from=5000\""), reads.body());
     }
 
     @Test
-    void aProgramGetsTheFileItself() throws IOException {
-        writeHistory("trial/history.edn", ops(2));
-        String text = Files.readString(archive.folder().resolve("trial/history.edn"));
+    void aBinaryFileIsADownload() throws IOException {
+        Files.write(file("trial/data.db"), new byte[] {1, 0, 2});
 
-        Asked answer = Asked.program(server.address(), "/trial/history.edn");
-
-        assertEquals(text, answer.body());
-        assertEquals("text/plain; charset=utf-8", answer.header("Content-Type"));
-        assertEquals("nosniff", answer.header("X-Content-Type-Options"));
-        assertEquals(text, read("/trial/history.edn?raw").body());
+        assertEquals("application/octet-stream", read("/trial/data.db").header("Content-Type"));
     }
 
     @Test
@@ -262,32 +203,17 @@ final class ArchiveServerIT {
                 cells.stream().map(SampleCells::planned).toList()));
         String run = "/trial/" + writer.manifest().runId() + "/";
 
-        JsonNode atFirst = progress("/");
         writer.writeCell(cells.get(1).record());
         Path running = writer.cellDirectory("c");
-        JsonNode later = progress(run);
         Files.writeString(Files.createDirectory(running.resolve(".work")).resolve("console.txt"), "still at it");
-        String live = read(run).body();
+        Asked live = read(run);
         String console = read(run + "cells/c/.work/console.txt").body();
         writer.finish(SampleCells.START.plusSeconds(83));
 
-        assertEquals(0, atFirst.get(0).get("ended").intValue());
-        assertEquals(3, later.get(0).get("planned").intValue());
-        assertEquals(1, later.get(0).get("ended").intValue());
-        assertEquals("c", later.get(0).get("running").get(0).get("id").stringValue());
-        assertEquals(
-                "Lost 1 element: 17",
-                later.get(0).get("newest").get(0).get("explanation").stringValue());
-        assertTrue(live.contains("id=\"now\""));
-        assertTrue(console.contains("still at it"));
-        assertEquals(0, progress("/").size());
-        assertEquals(0, progress(run).size());
-        assertFalse(read(run).body().contains("id=\"now\""));
-    }
-
-    private JsonNode progress(String path) throws IOException {
-        return new JsonMapper()
-                .readTree(Asked.program(server.address(), path + "?progress").body());
+        assertTrue(live.body().contains("1 of 3 tests have ended."), live.body());
+        assertEquals("3", live.header("Refresh"));
+        assertEquals("still at it", console);
+        assertEquals("", read(run).header("Refresh"));
     }
 
     static Stream<String> hostileTexts() {
@@ -297,14 +223,12 @@ final class ArchiveServerIT {
     @ParameterizedTest
     @MethodSource("hostileTexts")
     void whatNodesWroteStaysText(String text) throws IOException {
-        Files.write(file("trial/n0.log"), text.getBytes(StandardCharsets.UTF_8));
-        String value = text.substring(0, Math.min(4_000, text.length())).replaceAll("[\\\\\"\r\n]", " ");
-        writeHistory("trial/history.edn", List.of("{:type :info, :process 0, :f :x, :value \"" + value + "\"}"));
-        writeHistory("trial/history.txt", List.of("0\t:info\t" + value + "\t" + value));
+        Files.writeString(file("trial/n0.log"), text.replaceAll("\\p{Cs}", "?"));
 
-        for (String path : List.of("n0.log", "history.edn", "history.txt")) {
-            assertHarmless(read("/trial/" + path));
-        }
+        Asked log = read("/trial/n0.log");
+
+        assertEquals("text/plain; charset=utf-8", log.header("Content-Type"));
+        assertEquals("nosniff", log.header("X-Content-Type-Options"));
     }
 
     @Test
@@ -318,21 +242,17 @@ final class ArchiveServerIT {
         assertHarmless(listed);
         assertTrue(link.find(), listed.body());
         assertTrue(read("/trial/" + link.group(1)).body().contains("found"));
-        Asked searched = read("/trial/" + link.group(1) + "?find=%22%20onfocus=%22hacked()");
-        assertHarmless(searched);
-        assertTrue(searched.body().contains("value=\"&#34; onfocus=&#34;hacked()\""), searched.body());
         assertEquals("text/plain; charset=utf-8", read("/%3Cscript%3E").header("Content-Type"));
     }
 
-    /** The one script is ours; and whatever else there may be, the policy lets nothing but that run. */
+    /** The page has no script, and its policy allows none. */
     private static void assertHarmless(Asked page) {
         assertEquals(200, page.status());
         String body = page.body();
-        assertEquals(1, body.split("<script", -1).length - 1, body);
-        for (String element : List.of("<img", "<iframe", "<base", "<svg")) {
+        for (String element : List.of("<script", "<img", "<iframe", "<base", "<svg")) {
             assertFalse(body.contains(element), element);
         }
-        assertTrue(page.header("Content-Security-Policy").contains("script-src 'sha256-"), page.toString());
+        assertEquals(Response.POLICY_WITHOUT_SCRIPTS, page.header("Content-Security-Policy"));
     }
 
     @Test

@@ -20,11 +20,6 @@ public record Asked(int status, List<String> headers, String body) {
         return ask(server, "GET", path, "Host: localhost:" + server.getPort(), "Accept: text/html,*/*;q=0.8");
     }
 
-    /** Asks as a program does. */
-    static Asked program(URI server, String path) throws IOException {
-        return ask(server, "GET", path, "Host: localhost:" + server.getPort(), "Accept: */*");
-    }
-
     /** In HTTP 1.0, so that the body ends with the connection. */
     static Asked ask(URI server, String method, String path, String... headers) throws IOException {
         try (Socket socket = new Socket(server.getHost(), server.getPort())) {
