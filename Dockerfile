@@ -17,7 +17,9 @@ ARG MAELSTROM_SHA256=301ec71d6b12af0d765edb413f5cf5aa1046b5609bd4e31376a0b549548
 
 FROM ${BASE} AS java
 COPY docker/install-packages /usr/local/sbin/
-RUN install-packages openjdk-21-jre-headless
+# This stays the default Java if PACKAGES adds a newer one for nodes.
+RUN install-packages openjdk-21-jre-headless \
+ && update-alternatives --set java "$(readlink -f /usr/bin/java)"
 # "glomers image build" finds the stages that earlier builds left by this label, and removes them.
 LABEL glomers.stage=java
 

@@ -6,8 +6,8 @@ import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.process.os.UserAccount;
-import dev.glomers.bench.process.tracer.LinuxContainer;
 import dev.glomers.bench.process.tracer.TracerProgram;
+import dev.glomers.bench.support.NodeMachine;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,7 +26,7 @@ final class MachineRules {
         if (test.isClockAutomatic()) {
             return Clock.REAL;
         }
-        if (LinuxContainer.isNeeded()) {
+        if (NodeMachine.here().needsContainer()) {
             // The command moves to a container before the test starts.
             return Clock.VIRTUAL;
         }

@@ -1,6 +1,7 @@
 package dev.glomers.bench.process.image;
 
 import dev.glomers.bench.process.os.OwnedDirectories;
+import dev.glomers.bench.support.NodeMachine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ public final class ImageHandover {
     private ImageHandover() {}
 
     static boolean isHost() {
-        return !System.getProperty("os.name").equals("Linux");
+        return NodeMachine.here().needsContainer();
     }
 
     static boolean isContainer() {

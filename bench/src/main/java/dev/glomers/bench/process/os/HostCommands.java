@@ -1,5 +1,6 @@
 package dev.glomers.bench.process.os;
 
+import dev.glomers.bench.support.NodeMachine;
 import dev.glomers.bench.support.ShellWords;
 import java.io.File;
 import java.io.IOException;
@@ -22,9 +23,6 @@ import java.util.concurrent.TimeUnit;
  * directory. In the container, a small script stands in for each command, and has its output and exit code.
  */
 public final class HostCommands implements AutoCloseable {
-    /** In the container, this property names the shared directory. */
-    private static final String PROPERTY = "glomers.host-commands";
-
     private static final String SUFFIX = ".request";
     private static final Duration POLL = Duration.ofMillis(50);
     /** The host ends a command whose stand-in has given no sign of life for this long. */
@@ -45,19 +43,9 @@ public final class HostCommands implements AutoCloseable {
         threads.execute(this::serve);
     }
 
-    /** The option for the JVM in the container. */
-    public String javaOption() {
-        return "-D" + PROPERTY + "=" + directory;
-    }
-
-    /** In the container: a directory that the host sees at the same path, and deletes. Elsewhere, this is empty. */
-    public static Optional<Path> sharedDirectory() {
-        return Optional.ofNullable(System.getProperty(PROPERTY)).map(Path::of);
-    }
-
     /** In the container, changes the builder so that its command runs on the host. Elsewhere, this does nothing. */
     public static ProcessBuilder onHost(ProcessBuilder builder) throws IOException {
-        Optional<Path> shared = sharedDirectory();
+        Optional<Path> shared = NodeMachine.here().exchange();
         return shared.isPresent() ? forward(builder, shared.get()) : builder;
     }
 

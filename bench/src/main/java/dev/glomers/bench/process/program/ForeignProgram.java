@@ -1,5 +1,6 @@
 package dev.glomers.bench.process.program;
 
+import dev.glomers.bench.support.NodeMachine;
 import dev.glomers.checkers.text.WordTable;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -17,17 +18,14 @@ public final class ForeignProgram {
     private final String system;
     private final String machine;
 
-    ForeignProgram(String osName, String osArch) {
-        this.system = osName.startsWith("Mac") ? "macOS" : osName;
-        this.machine = WORDS.getOrDefault("os.arch " + osArch, osArch);
+    ForeignProgram(String system, String processor) {
+        this.system = system;
+        this.machine = WORDS.getOrDefault("os.arch " + processor, processor);
     }
 
     public static ForeignProgram here() {
-        return new ForeignProgram(System.getProperty("os.name", "Linux"), System.getProperty("os.arch", ""));
-    }
-
-    public boolean isOnMac() {
-        return system.equals("macOS");
+        NodeMachine here = NodeMachine.here();
+        return new ForeignProgram(here.system(), here.processor());
     }
 
     private String builtForOther(String found) {
@@ -60,7 +58,7 @@ public final class ForeignProgram {
      */
     Optional<String> problem(byte[] head, String name) {
         String kind = kind(head);
-        if (kind.equals("Linux") && !isOnMac()) {
+        if (kind.equals(NodeMachine.LINUX) && !system.equals(NodeMachine.MACOS)) {
             return problemOfElf(new ElfHeader(head));
         }
         if (kind.isEmpty() || kind.equals(system)) {

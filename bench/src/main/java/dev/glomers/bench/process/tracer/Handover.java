@@ -5,6 +5,7 @@ import dev.glomers.bench.process.os.HostCommands;
 import dev.glomers.bench.process.os.OwnedDirectories;
 import dev.glomers.bench.process.program.ProgramFile;
 import dev.glomers.bench.process.program.SearchPath;
+import dev.glomers.bench.support.NodeMachine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -52,7 +53,7 @@ public record Handover(Class<?> main, List<String> arguments, String image) {
      * @throws Finished if the command has run in the container
      */
     public Optional<String> attempt(NodeInputs inputs) {
-        if (!LinuxContainer.isNeeded()) {
+        if (!NodeMachine.here().needsContainer()) {
             return TracerProgram.ourProblem();
         }
         Optional<LinuxContainer> container = LinuxContainer.of(image);
@@ -67,15 +68,19 @@ public record Handover(Class<?> main, List<String> arguments, String image) {
             Path shared = OwnedDirectories.untilExit(OwnedDirectories.create(OwnedDirectories.Purpose.RUN));
             Files.write(shared.resolve(PROGRAMS), inputs.programsInContainer());
             int exitCode;
-            try (HostCommands host = new HostCommands(shared)) {
-                exitCode = execute(container.get().java(inputs, host.javaOption(), Handover.class, words(inputs)));
+            HostCommands host = new HostCommands(shared);
+            try (host) {
+                exitCode = execute(container
+                        .get()
+                        .java(inputs, NodeMachine.optionOfContainer(shared), Handover.class, words(inputs)));
             }
             if (Files.exists(shared.resolve(PROBLEM))) {
                 return Optional.of(Files.readString(shared.resolve(PROBLEM)));
             }
             if (Files.exists(shared.resolve(PROGRAMS))) {
                 // Docker has printed its reason.
-                return Optional.of("the container for virtual time did not start");
+                return Optional.of(
+                        "the container for virtual time did not start" + LinuxContainer.unsharedDirectories(inputs));
             }
             throw new Finished(exitCode);
         } catch (IOException e) {
@@ -111,7 +116,7 @@ public record Handover(Class<?> main, List<String> arguments, String image) {
 
     /** Runs in the container. The first word is the main class of the command. */
     public static void main(String[] words) throws IOException, ReflectiveOperationException {
-        Path shared = HostCommands.sharedDirectory().orElseThrow();
+        Path shared = NodeMachine.here().exchange().orElseThrow();
         Optional<String> problem = problemOf(Files.readAllLines(shared.resolve(PROGRAMS)));
         if (problem.isPresent()) {
             Files.writeString(shared.resolve(PROBLEM), problem.get());

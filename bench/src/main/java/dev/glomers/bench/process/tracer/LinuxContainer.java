@@ -1,12 +1,12 @@
 package dev.glomers.bench.process.tracer;
 
 import dev.glomers.bench.process.image.ImageHandover;
-import dev.glomers.bench.process.os.HostCommands;
 import dev.glomers.bench.process.os.OwnedDirectories;
 import dev.glomers.bench.process.os.ProcessOwner;
-import dev.glomers.bench.process.program.ForeignProgram;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.bench.process.program.SearchPath;
+import dev.glomers.bench.support.Consoles;
+import dev.glomers.bench.support.NodeMachine;
 import dev.glomers.bench.support.store.TemporaryLocation;
 import java.io.File;
 import java.io.IOException;
@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The container to which a {@link Handover} moves a command on macOS, since the tracer needs Linux. The
@@ -41,18 +42,14 @@ public record LinuxContainer(String image, String id) {
     private static final Pattern OF_THE_MACHINE = Pattern.compile("HOME|HOSTNAME|SHELL|TMPDIR|LANG|.*PATH|.*_HOME"
             + "|GOROOT|VIRTUAL_ENV|(LC|LD|DYLD|_JAVA|JAVA|JDK|DOCKER|XDG|CONDA)_.*|.*[^A-Za-z0-9_].*");
 
+    /** Starts the newest Java of the image, and gives it to the nodes too, since the Mac's JDK may have compiled them. */
+    private static final String NEWEST_JAVA = """
+            for java in /usr/lib/jvm/java-[0-9][0-9]-*/bin/java; do [ ! -x "$java" ] || PATH=${java%/*}:$PATH; done
+            exec java "$@"
+            """;
+
     private static final Path HOME = Path.of(System.getProperty("user.home"));
     private static final String BUILD = Launchers.shell(List.of(Launchers.GLOMERS)) + " image build --languages";
-
-    /** Whether nodes can't run in virtual time on this machine itself. */
-    public static boolean isNeeded() {
-        return ForeignProgram.here().isOnMac();
-    }
-
-    /** Whether this process is the one in the container. */
-    public static boolean isHere() {
-        return HostCommands.sharedDirectory().isPresent();
-    }
 
     /** Empty if no Docker answers, or if it has no such image. */
     public static Optional<LinuxContainer> of(String image) {
@@ -87,23 +84,15 @@ public record LinuxContainer(String image, String id) {
             throws IOException {
         Path here = Path.of("").toAbsolutePath();
         List<String> command = new ArrayList<>(List.of("docker", "run", "--rm", "--interactive", "--init"));
-        if (System.console() != null) {
+        if (Consoles.isTerminal()) {
             command.add("--tty");
         }
-        command.addAll(List.of("--label", ProcessOwner.LABEL + "=" + ProcessOwner.self(), "--entrypoint", "java"));
+        command.addAll(List.of("--label", ProcessOwner.LABEL + "=" + ProcessOwner.self(), "--entrypoint", "/bin/sh"));
         command.addAll(List.of("--security-opt", "seccomp=" + seccompProfile()));
         command.addAll(environment(System.getenv()));
         command.addAll(List.of("--user", owner(HOME), "--workdir", here.toString()));
 
-        List<Path> classPath = new ArrayList<>();
-        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
-            classPath.add(Path.of(entry).toAbsolutePath());
-        }
-        List<Path> all = new ArrayList<>(List.of(HOME, here, TemporaryLocation.directory()));
-        Launchers.home().ifPresent(all::add);
-        all.addAll(classPath);
-        inputs.programs().forEach(file -> all.add(Path.of(nameOf(file))));
-        all.addAll(inputs.files());
+        List<Path> all = filesToMount(inputs);
         boolean hasImages = !inputs.images().isEmpty();
         if (hasImages) {
             all.addAll(ImageHandover.filesFor(inputs.images()));
@@ -111,7 +100,8 @@ public record LinuxContainer(String image, String id) {
         }
         folders(all).forEach(directory -> command.add(mount(directory, directory.toString())));
 
-        command.add(id);
+        // shell: the script is constant
+        command.addAll(List.of(id, "-c", NEWEST_JAVA, "java"));
         command.addAll(List.of("-XX:+UseParallelGC", "-XX:MaxRAMPercentage=50", "-Xlog:disable", javaOption));
         command.add("-D" + SearchPath.INSTALL_ADVICE_PROPERTY + "=add it to the image " + image
                 + ", as docs/experiments.md shows; for Python, Ruby, Node.js, Elixir and Erlang, run " + BUILD);
@@ -120,10 +110,35 @@ public record LinuxContainer(String image, String id) {
         if (hasImages) {
             command.add(ImageHandover.javaOption());
         }
-        String joined = classPath.stream().map(Path::toString).collect(Collectors.joining(":"));
+        String joined = classPath().stream().map(Path::toString).collect(Collectors.joining(":"));
         command.addAll(List.of("-cp", joined, main.getName()));
         command.addAll(arguments);
         return new ProcessBuilder(command);
+    }
+
+    /** Why the container may not have started, as a further sentence. Empty if every engine shares all that it needs. */
+    static String unsharedDirectories(NodeInputs inputs) {
+        return folders(filesToMount(inputs)).stream()
+                .filter(directory -> !NodeMachine.here().shares(directory))
+                .findFirst()
+                .map(directory -> ". It needs " + directory
+                        + ", which is outside your home directory; move it there, or let Docker share it")
+                .orElse("");
+    }
+
+    private static List<Path> filesToMount(NodeInputs inputs) {
+        List<Path> all = new ArrayList<>(List.of(HOME, Path.of("").toAbsolutePath(), TemporaryLocation.directory()));
+        Launchers.home().ifPresent(all::add);
+        all.addAll(classPath());
+        inputs.programs().stream().map(LinuxContainer::nameOf).forEach(program -> all.add(Path.of(program)));
+        all.addAll(inputs.files());
+        return all;
+    }
+
+    private static List<Path> classPath() {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                .map(entry -> Path.of(entry).toAbsolutePath())
+                .toList();
     }
 
     /** Passes the user's variables, which Compose files and nodes may read. Docker looks up their values itself. */

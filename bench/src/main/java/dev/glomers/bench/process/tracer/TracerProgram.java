@@ -1,6 +1,7 @@
 package dev.glomers.bench.process.tracer;
 
 import dev.glomers.bench.process.program.Launchers;
+import dev.glomers.bench.support.NodeMachine;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,7 +17,7 @@ public record TracerProgram(Path file) {
         static final TracerProgram OURS = new TracerProgram(Launchers.tracer());
 
         static {
-            if (!Files.exists(OURS.file) && !LinuxContainer.isNeeded()) {
+            if (!Files.exists(OURS.file) && !NodeMachine.here().needsContainer()) {
                 Launchers.home()
                         .map(home -> home.resolve("bench/bin/make-tracer"))
                         .ifPresent(Built::run);
@@ -54,7 +55,7 @@ public record TracerProgram(Path file) {
 
     /** Why a program can't run in virtual time on this machine; empty if it can. */
     public Optional<String> problem() {
-        if (LinuxContainer.isNeeded()) {
+        if (NodeMachine.here().needsContainer()) {
             return Optional.of("virtual time " + LinuxContainer.whyNot(LinuxContainer.IMAGE));
         }
         if (!Files.isExecutable(file)) {

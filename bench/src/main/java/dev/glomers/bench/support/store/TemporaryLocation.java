@@ -1,5 +1,6 @@
 package dev.glomers.bench.support.store;
 
+import dev.glomers.bench.support.NodeMachine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -14,14 +15,15 @@ public final class TemporaryLocation {
 
     /**
      * The directory in {@code TMPDIR}, which Java itself ignores. A {@code java.io.tmpdir} of the user's wins. On macOS, containers
-     * have to see these files, and only the home directory is shared by Docker Desktop, Colima and OrbStack alike.
+     * have to see these files.
      */
     public static Path directory() {
-        if (!System.getProperty("os.name").startsWith("Mac")) {
+        NodeMachine machine = NodeMachine.here();
+        if (!machine.needsContainer()) {
             return chosen().filter(any -> OF_JAVA.equals(Path.of("/tmp"))).orElse(OF_JAVA);
         }
         Path home = Path.of(System.getProperty("user.home"));
-        return chosen().filter(directory -> directory.startsWith(home))
+        return chosen().filter(machine::shares)
                 .or(() -> created(home.resolve(".cache/glomers/tmp")))
                 .orElse(OF_JAVA);
     }

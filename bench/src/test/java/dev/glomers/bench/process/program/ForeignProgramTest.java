@@ -87,6 +87,6 @@ class ForeignProgramTest {
         assertEquals(
                 Optional.of(
                         "it is a program for Linux; build it for macOS on ARM64 (Go: GOOS=darwin GOARCH=arm64 go build)"),
-                new ForeignProgram("Mac OS X", "aarch64").problem(elf(EXECUTABLE, 183, "/bin/sh"), "node"));
+                new ForeignProgram("macOS", "aarch64").problem(elf(EXECUTABLE, 183, "/bin/sh"), "node"));
     }
 }

@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.common;
 
+import dev.glomers.bench.support.Consoles;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.checkers.text.ControlCharacters;
 import dev.glomers.checkers.text.Cut;
@@ -7,7 +8,6 @@ import dev.glomers.checkers.text.Listing;
 import dev.glomers.checkers.text.Secrets;
 import dev.glomers.checkers.text.Sentences;
 import dev.glomers.runner.support.Folding;
-import java.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -51,7 +51,7 @@ public record Terminal(PrintWriter out, boolean isInteractive, boolean hasColour
 
     /** The terminal of this process. It has colours unless NO_COLOR is set. */
     static Terminal ofProcess(PrintWriter out) {
-        if (out instanceof Unseen || !isTerminal()) {
+        if (out instanceof Unseen || !Consoles.isTerminal()) {
             return plain(out);
         }
         boolean isPlain =
@@ -100,19 +100,6 @@ public record Terminal(PrintWriter out, boolean isInteractive, boolean hasColour
             return columns > 0 ? OptionalInt.of(columns) : OptionalInt.empty();
         } catch (IOException e) {
             return OptionalInt.empty();
-        }
-    }
-
-    /** Since JDK 22, a console exists even without a terminal. Its method isTerminal does not exist in JDK 17. */
-    private static boolean isTerminal() {
-        Console console = System.console();
-        try {
-            return console != null
-                    && Boolean.TRUE.equals(Console.class.getMethod("isTerminal").invoke(console));
-        } catch (NoSuchMethodException e) {
-            return true;
-        } catch (ReflectiveOperationException e) {
-            return false;
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.glomers.runner.cli.machine;
 
-import dev.glomers.bench.process.tracer.LinuxContainer;
+import dev.glomers.bench.support.NodeMachine;
 import dev.glomers.checkers.text.Cut;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.EngineNames;
@@ -60,8 +60,9 @@ public final class ImageBuildCommand extends GlomersCommand {
 
     @Option(
             names = "--languages",
-            description = "Add Python, Ruby, Node.js, Elixir and Erlang for nodes in these languages, which"
-                    + " makes the image 210 MB larger. Every image can run Java and native executables.")
+            description =
+                    "Add Python, Ruby, Node.js, Elixir and Erlang for nodes in these languages, and Java 25 for the"
+                            + " simulator on macOS. This makes the image 450 MB larger. Every image can run Java 21 and native executables.")
     private boolean isWithLanguages;
 
     @Option(names = "--tag", paramLabel = "NAME", description = "Give the image this name." + DEFAULT)
@@ -217,12 +218,13 @@ public final class ImageBuildCommand extends GlomersCommand {
             return;
         }
         choice.missingImage(cells).ifPresent(name -> {
-            String question = (LinuxContainer.isNeeded() ? "Virtual time needs Docker's image " : "There is no image ")
-                    + Terminal.printable(name) + ". Build it now, with Maelstrom?";
+            String question =
+                    (NodeMachine.here().needsContainer() ? "Virtual time needs Docker's image " : "There is no image ")
+                            + Terminal.printable(name) + ". Build it now, with Maelstrom?";
             if (ConfirmOption.isNotDenied(question, terminal.out())) {
                 ImageBuildCommand build = new ImageBuildCommand();
                 build.tag = name;
-                build.isWithLanguages = LinuxContainer.isNeeded();
+                build.isWithLanguages = NodeMachine.here().needsContainer();
                 build.make(terminal);
             }
         });

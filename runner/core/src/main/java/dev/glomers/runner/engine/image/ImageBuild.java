@@ -36,7 +36,8 @@ public record ImageBuild(
         Map<String, String> labels,
         boolean fromScratch) {
     /** The packages for nodes in Python, Ruby, Node.js, Elixir and Erlang. */
-    public static final List<String> LANGUAGES = List.of("python3", "ruby", "nodejs", "elixir");
+    public static final List<String> LANGUAGES =
+            List.of("python3", "ruby", "nodejs", "elixir", "openjdk-25-jre-headless");
     /** The label with the commit, and {@code +} if files had changed. */
     public static final String COMMIT_LABEL = "glomers.commit";
 

@@ -1,6 +1,6 @@
 package dev.glomers.runner.programs.jvm;
 
-import dev.glomers.bench.process.tracer.LinuxContainer;
+import dev.glomers.bench.support.NodeMachine;
 import java.util.Optional;
 
 /**
@@ -18,8 +18,8 @@ public record NewerClass(int release, String container, int available) {
 
     /** The same for the container in which tests run on macOS. Empty in any other process. */
     public static Optional<NewerClass> here(int release) {
-        return of(release, "the container for virtual time", Runtime.version().feature())
-                .filter(any -> LinuxContainer.isHere());
+        NodeMachine machine = NodeMachine.here();
+        return of(release, "the container for virtual time", machine.java()).filter(any -> machine.isContainerOfMac());
     }
 
     public String found() {
@@ -27,10 +27,9 @@ public record NewerClass(int release, String container, int available) {
     }
 
     public String fix() {
-        boolean isOnMac = LinuxContainer.isNeeded() || LinuxContainer.isHere();
         return "compile it with --release " + available
-                + " (maven.compiler.release in Maven, options.release in Gradle), or run it on this machine with --engine simulator"
-                + (isOnMac ? " --clock real" : "");
+                + " (maven.compiler.release in Maven, options.release in Gradle), or run it on this machine with "
+                + NodeMachine.here().flagsWithoutContainer();
     }
 
     /** Why a test cannot start, with the fix. */
