@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.cli.Bench;
-import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.input.lookup.WrittenWorkloads;
 import dev.glomers.bench.needs.Need;
 import dev.glomers.checkers.history.OpType;
 import java.io.IOException;
@@ -253,7 +253,8 @@ class DatabaseRequestsIT {
     void aMistakeIsReportedWithItsPlace(String request, String message) {
         String yaml = "workload: {requests: {read: {value: 1, " + request + "}}, check: counter}";
         String error = String.valueOf(assertThrows(
-                        IllegalArgumentException.class, () -> WorkloadLoader.ofText("w", "w.yaml", yaml, directory))
+                        IllegalArgumentException.class,
+                        () -> WrittenWorkloads.installed().ofText("w", "w.yaml", yaml, directory))
                 .getMessage());
         assertTrue(error.startsWith("w.yaml:1:") && error.contains(message), error);
     }

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A protocol in which the requests of a workload file can be written. It reads their YAML, sends them, and labels the
- * packets. Each has a package below this one, a table in {@code keys.txt}, and a line in {@code ClientProtocols}.
+ * A protocol in which the requests of a workload file can be written. It reads their YAML, and sends
+ * them. Each has a package below this one, a table in {@code keys.txt}, and a line in {@code ClientProtocols}.
  *
  * @param <Q> what the protocol makes of a request's YAML
  */
@@ -24,12 +24,4 @@ public interface ClientProtocol<Q extends RequestSpec> {
 
     /** Begins a test, and returns what opens the transport of each of its clients. */
     Function<Client, Transport<Q>> start(Mistakes mistakes);
-
-    /**
-     * Summarizes a TCP payload in one line for pictures and scenarios, such as {@code PUT /items/7}. The traffic between nodes gets labels too.
-     *
-     * @param payload the first bytes, with one character for each
-     * @return empty if the payload is not in this protocol
-     */
-    Optional<String> label(String payload);
 }

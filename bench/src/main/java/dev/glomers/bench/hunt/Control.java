@@ -1,5 +1,6 @@
 package dev.glomers.bench.hunt;
 
+import dev.glomers.bench.application.PairRun;
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultTiming;
@@ -8,7 +9,6 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.result.FailureKind;
 import dev.glomers.bench.result.ObservedKinds;
 import dev.glomers.bench.result.TestResult;
-import dev.glomers.bench.serial.SerialRun;
 import dev.glomers.bench.session.ControlCourse;
 import dev.glomers.bench.session.Session;
 import dev.glomers.bench.session.SessionObserver;
@@ -82,7 +82,7 @@ public final class Control {
     /** Whether the plan's tests crash nodes, and so claim that their data survives. */
     public static boolean appliesTo(TestPlan plan) {
         return plan.workload().sendsPairs()
-                ? SerialRun.hasCrashes(plan)
+                ? PairRun.of(plan).hasCrashes()
                 : !Collections.disjoint(plan.faults().kinds(), CRASHES);
     }
 

@@ -1,11 +1,11 @@
 package dev.glomers.bench.hunt;
 
+import dev.glomers.bench.application.PairRun;
 import dev.glomers.bench.check.evidence.TestChecks;
 import dev.glomers.bench.client.Exchange;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.result.FinalReads;
 import dev.glomers.bench.result.TestResult;
-import dev.glomers.bench.serial.SerialRun;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.Workload;
 import dev.glomers.checkers.Checks;
@@ -32,7 +32,7 @@ public final class Obligations {
     /** Those that are known before any test. Built-in workloads and client programs show theirs only by their ops. */
     public static List<Obligation> of(TestPlan plan) {
         if (plan.workload().sendsPairs()) {
-            return SerialRun.obligationsOf(plan);
+            return PairRun.of(plan).obligations();
         }
         if (plan.workload().definition().isEmpty()
                 || plan.workload().clientProgram().isPresent()) {
@@ -54,11 +54,13 @@ public final class Obligations {
                 .filter(each ->
                         each.isOwed() && each.kind() != Obligation.Kind.VERDICT && each.kind() != Obligation.Kind.FAULT)
                 .toList();
-        return plan.workload().sendsPairs() && !ofWorkload.isEmpty() ? SerialRun.batches(plan, ofWorkload) : List.of();
+        return plan.workload().sendsPairs() && !ofWorkload.isEmpty()
+                ? PairRun.of(plan).batches(ofWorkload)
+                : List.of();
     }
 
     public static TestPlan aim(TestPlan plan, List<Obligation> batch) {
-        return batch.isEmpty() ? plan : SerialRun.tryingFirst(plan, batch);
+        return batch.isEmpty() ? plan : PairRun.of(plan).tryingFirst(batch);
     }
 
     /** What the workload has reported, and what the history shows about its other requests and its final reads. */

@@ -1,9 +1,9 @@
 package dev.glomers.bench.input;
 
+import dev.glomers.bench.input.lookup.WorkloadLoader;
+import dev.glomers.bench.input.lookup.WorkloadLoader.UnusableWorkloadException;
 import dev.glomers.bench.input.secret.Checksum;
 import dev.glomers.bench.input.secret.HiddenValues;
-import dev.glomers.bench.input.workload.WorkloadLoader;
-import dev.glomers.bench.input.workload.WorkloadLoader.UnusableWorkloadException;
 import dev.glomers.bench.support.json.JsonMistake;
 import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.bench.support.yaml.YamlValues;

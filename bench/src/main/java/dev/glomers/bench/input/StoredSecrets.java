@@ -1,9 +1,9 @@
 package dev.glomers.bench.input;
 
-import dev.glomers.bench.input.compose.DotEnv;
 import dev.glomers.bench.input.secret.Checksum;
 import dev.glomers.bench.input.secret.FileSecrets;
 import dev.glomers.bench.input.secret.HiddenValues;
+import dev.glomers.bench.input.system.ComposeFiles;
 import dev.glomers.bench.input.system.SystemDescription;
 import dev.glomers.bench.plan.Origin;
 import dev.glomers.bench.plan.ServiceSettings;
@@ -236,7 +236,9 @@ public final class StoredSecrets {
 
     /** Returns the secrets of a file with their parts, and masks them from now on. A file that cannot be read has none. */
     static List<Secret> read(Path source) {
-        List<Secret> secrets = source.toString().matches(".*[.]ya?ml") ? inYaml(source) : DotEnv.secretsIn(source);
+        List<Secret> secrets = source.toString().matches(".*[.]ya?ml")
+                ? inYaml(source)
+                : ComposeFiles.installed().secretsIn(source);
         Secrets.add(secrets);
         return secrets.stream().flatMap(secret -> secret.withParts().stream()).toList();
     }

@@ -1,9 +1,9 @@
 package dev.glomers.bench.input;
 
+import dev.glomers.bench.input.lookup.WorkloadLoader;
+import dev.glomers.bench.input.lookup.WorkloadLoader.UnusableWorkloadException;
 import dev.glomers.bench.input.system.SystemDescription;
 import dev.glomers.bench.input.system.SystemInputs;
-import dev.glomers.bench.input.workload.WorkloadLoader;
-import dev.glomers.bench.input.workload.WorkloadLoader.UnusableWorkloadException;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.ServiceSettings;
 import dev.glomers.bench.process.tracer.NodeInputs;

@@ -2,7 +2,7 @@ package dev.glomers.bench.input;
 
 import dev.glomers.bench.input.compat.FormerModels;
 import dev.glomers.bench.input.compat.MovedExamples;
-import dev.glomers.bench.input.workload.WorkloadLoader.UnusableWorkloadException;
+import dev.glomers.bench.input.lookup.WorkloadLoader.UnusableWorkloadException;
 import dev.glomers.bench.plan.DatedInputs;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.OptionRules;

@@ -1,7 +1,8 @@
 package dev.glomers.bench.input;
 
 import dev.glomers.bench.input.compat.MovedExamples;
-import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.input.lookup.WorkloadLoader;
+import dev.glomers.bench.input.lookup.WrittenWorkloads;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.workload.Workloads;
@@ -48,7 +49,7 @@ final class WorkloadFiles {
      * @param source the flag of the file from which values were taken, or else the name
      */
     static NamedWorkload ofText(String name, String source, String definition, Path directory) {
-        return WorkloadLoader.ofText(name, source + SAVED, definition, directory);
+        return WrittenWorkloads.installed().ofText(name, source + SAVED, definition, directory);
     }
 
     /** Whether a workload came from {@link #ofText}, so that no flag can name it. */

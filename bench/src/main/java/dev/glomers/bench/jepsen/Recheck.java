@@ -3,7 +3,7 @@ package dev.glomers.bench.jepsen;
 import dev.glomers.bench.check.MemoryErrors;
 import dev.glomers.bench.check.StoredHistory;
 import dev.glomers.bench.explain.VerdictText;
-import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.input.lookup.WorkloadLoader;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.edn.EdnException;
 import dev.glomers.checkers.edn.Keyword;

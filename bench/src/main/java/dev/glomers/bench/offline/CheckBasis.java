@@ -9,7 +9,7 @@ import dev.glomers.bench.check.CompletionsOnly;
 import dev.glomers.bench.check.LibraryChecker;
 import dev.glomers.bench.check.StoredHistory;
 import dev.glomers.bench.check.StoredOptions;
-import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.input.lookup.WorkloadLoader;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.workload.WorkloadOptions;
 import dev.glomers.checkers.Checker;

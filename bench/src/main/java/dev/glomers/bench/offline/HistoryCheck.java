@@ -4,7 +4,7 @@ import dev.glomers.bench.check.EvidenceFiles;
 import dev.glomers.bench.check.StoredHistory;
 import dev.glomers.bench.check.StoredSpacetime;
 import dev.glomers.bench.explain.UnknownVerdict;
-import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.input.lookup.WorkloadLoader;
 import dev.glomers.checkers.BackgroundPart;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;

@@ -1,5 +1,6 @@
 package dev.glomers.bench.serial;
 
+import dev.glomers.bench.application.PairRun;
 import dev.glomers.bench.client.Cause;
 import dev.glomers.bench.client.Client;
 import dev.glomers.bench.client.Exchange;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The two clients and the nemesis of a test, and the history of their ops. The methods that wait run the event loop. */
 final class Actors {
-    private final SerialRun.Controls test;
+    private final PairRun.Controls test;
     private final EventLoop loop;
     private final List<Client> clients;
     private final List<RoundClient> senders;
@@ -47,7 +48,7 @@ final class Actors {
         }
     }
 
-    Actors(SerialRun.Controls test, Workload workload) {
+    Actors(PairRun.Controls test, Workload workload) {
         this.test = test;
         this.loop = test.cluster().loop();
         Client first = test.clients().open();

@@ -1,5 +1,6 @@
 package dev.glomers.bench.serial;
 
+import dev.glomers.bench.application.PairRun;
 import dev.glomers.bench.sim.FaultModel;
 import dev.glomers.bench.support.Enumeration;
 import dev.glomers.bench.workload.RoundClient;
@@ -219,7 +220,7 @@ final class Pairs {
         return selfRacesFirst(ranked().stream()
                 .filter(pair -> isOwed(pair))
                 .filter(pair ->
-                        names.contains(shortName(pair)) || pair.isWithItself() && names.contains(SerialRun.ALL_WRITES))
+                        names.contains(shortName(pair)) || pair.isWithItself() && names.contains(PairRun.ALL_WRITES))
                 .toList());
     }
 

@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * would otherwise see the commit in some serial rounds and miss it in others, and its bug would pass for a field that
  * varies. Now the job misses it only in the round that holds the commit.
  */
-public final class QuickCommits implements TcpGate {
+final class QuickCommits implements TcpGate {
     /** A commit may itself wait for another connection. */
     private static final long MAX_WAIT_NANOS = Duration.ofMillis(20).toNanos();
 
@@ -33,7 +33,7 @@ public final class QuickCommits implements TcpGate {
     private record Commit(String connection, Timer limit, List<Runnable> waiting) {}
 
     /** @param next decides about the data that this gate has let through */
-    public QuickCommits(EventLoop loop, TcpGate next) {
+    QuickCommits(EventLoop loop, TcpGate next) {
         this.loop = loop;
         this.next = next;
     }

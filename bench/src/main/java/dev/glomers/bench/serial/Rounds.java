@@ -1,5 +1,6 @@
 package dev.glomers.bench.serial;
 
+import dev.glomers.bench.application.PairRun;
 import dev.glomers.bench.nemesis.point.Points;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.sim.FaultModel;
@@ -63,9 +64,9 @@ final class Rounds {
     private long nextUnique = RoundOps.FIRST_UNIQUE;
     private final List<UndisturbedRun.Recipe> played = new ArrayList<>();
     private final List<RoundRun> runs = new ArrayList<>();
-    private final Consumer<UndisturbedRun> freshSystem;
+    private final Consumer<PairRun.Undisturbed> freshSystem;
 
-    Rounds(SerialRun.Controls controls, Actors actors, RequestGraph graph, Optional<Duration> recoveryLimit) {
+    Rounds(PairRun.Controls controls, Actors actors, RequestGraph graph, Optional<Duration> recoveryLimit) {
         this.plan = controls.plan();
         this.freshSystem = controls.freshSystem();
         this.recoveryLimit = recoveryLimit;

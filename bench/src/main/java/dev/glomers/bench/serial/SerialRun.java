@@ -1,25 +1,21 @@
 package dev.glomers.bench.serial;
 
-import dev.glomers.bench.client.Clients;
-import dev.glomers.bench.nemesis.Fault;
-import dev.glomers.bench.nemesis.NodeControl;
+import dev.glomers.bench.application.PairRun;
 import dev.glomers.bench.nemesis.point.Points;
-import dev.glomers.bench.plan.FaultPlan;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.scenario.Event;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.sim.EventLoop;
+import dev.glomers.bench.sim.TcpGate;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.RoundClient;
 import dev.glomers.bench.workload.Workload;
-import dev.glomers.bench.workload.generator.Interpreter;
-import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.Obligation;
 import dev.glomers.checkers.Observation;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.serial.Pair;
-import dev.glomers.checkers.text.Sentences;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -33,16 +29,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A test with the check {@code serial}: which pairs it takes from its seed or its scenario, and what it observes. */
-public final class SerialRun {
-    /** The value of the option {@code first-writes} that races each write with itself. */
-    public static final String ALL_WRITES = "*";
-
-    /** With any other fault, the serial rounds would no longer show what is right. */
-    private static final List<Fault> FAULTS = List.of(Fault.KILL, Fault.POWER_FAILURE);
-
+public final class SerialRun implements PairRun {
     /** A few writes are enough to show whether the workload notices a loss. */
     private static final int WRITES_OF_CONTROL = 3;
 
+    private final TestPlan plan;
     private final Workload workload;
     private final RoundClient client;
     private final RequestGraph graph;
@@ -60,28 +51,9 @@ public final class SerialRun {
 
     private @Nullable Observations observations;
 
-    /**
-     * The parts of a session whose nodes are ready.
-     *
-     * @param onFailure is told of each failure as soon as it is confirmed
-     * @param onProgress is told after each trial what would count if the test were cut off
-     * @param freshSystem plays rounds in a session of their own, while this one stands still
-     * @param originNanos the time on the event loop that is 0 in the history
-     */
-    public record Controls(
-            TestPlan plan,
-            NodeControl cluster,
-            Clients clients,
-            Points points,
-            Interpreter.Worker nemesis,
-            Interpreter.OpLog log,
-            Consumer<Anomaly> onFailure,
-            Consumer<List<Observation>> onProgress,
-            Consumer<UndisturbedRun> freshSystem,
-            long originNanos) {}
-
     /** @throws dev.glomers.bench.scenario.ScenarioException if the scenario's events are no pairs of the workload */
     public SerialRun(TestPlan plan, Workload workload, Optional<Scenario> scenario) {
+        this.plan = plan;
         this.workload = workload;
         this.client = (RoundClient) workload.client().get();
         this.graph = new RequestGraph(client.requests());
@@ -104,22 +76,23 @@ public final class SerialRun {
         pairs.forEach(pair -> tasks.put(pair, new Task(pair, depth, all.obligationOf(pair))));
     }
 
-    private static SerialRun of(TestPlan plan) {
-        return new SerialRun(plan, plan.workload().create(plan.forWorkload(new Seed(plan.seed()))), Optional.empty());
-    }
-
     /** The pairs that a test without a scenario tries. */
     public static List<Pair> pairsOf(TestPlan plan) {
-        return List.copyOf(of(plan).tasks.keySet());
+        Workload workload = plan.workload().create(plan.forWorkload(new Seed(plan.seed())));
+        return List.copyOf(new SerialRun(plan, workload, Optional.empty()).tasks.keySet());
     }
 
-    /** What the tests of all seeds can observe together. */
-    public static List<Obligation> obligationsOf(TestPlan plan) {
-        SerialRun run = of(plan);
+    @Override
+    public TcpGate gate(EventLoop loop, Points points) {
+        return new QuickCommits(loop, points);
+    }
+
+    @Override
+    public List<Obligation> obligations() {
         Set<Obligation> obligations = new LinkedHashSet<>();
-        run.testedRequests().forEach(request -> obligations.add(new Obligation(Obligation.Kind.REQUEST, request)));
-        run.all.ranked().forEach(pair -> obligations.add(run.all.obligationOf(pair)));
-        run.durableWrites().forEach(write -> obligations.add(RestartTrial.obligationOf(write)));
+        testedRequests().forEach(request -> obligations.add(new Obligation(Obligation.Kind.REQUEST, request)));
+        all.ranked().forEach(pair -> obligations.add(all.obligationOf(pair)));
+        durableWrites().forEach(write -> obligations.add(RestartTrial.obligationOf(write)));
         return obligations.stream()
                 .sorted(Comparator.comparing(Obligation::kind))
                 .toList();
@@ -139,18 +112,16 @@ public final class SerialRun {
                 .toList();
     }
 
-    /** Whether any write must survive a restart. */
-    public static boolean hasCrashes(TestPlan plan) {
-        return !of(plan).durableWrites().isEmpty();
+    @Override
+    public boolean hasCrashes() {
+        return !durableWrites().isEmpty();
     }
 
-    /** Divides open obligations among tests. If all are open, the batches are those of the first seeds. */
-    public static List<List<Obligation>> batches(TestPlan plan, List<Obligation> open) {
-        SerialRun run = of(plan);
-        return run.all.writesByTest().stream()
+    @Override
+    public List<List<Obligation>> batches(List<Obligation> open) {
+        return all.writesByTest().stream()
                 .map(writes -> open.stream()
-                        .filter(each ->
-                                run.writeFor(each).filter(writes::contains).isPresent())
+                        .filter(each -> writeFor(each).filter(writes::contains).isPresent())
                         .toList())
                 .filter(batch -> !batch.isEmpty())
                 .toList();
@@ -166,38 +137,26 @@ public final class SerialRun {
         };
     }
 
-    /** The plan of a test that tries a batch before the pairs of its seed. It is the same plan if those include the batch. */
-    public static TestPlan tryingFirst(TestPlan plan, List<Obligation> batch) {
-        SerialRun run = of(plan);
+    @Override
+    public TestPlan tryingFirst(List<Obligation> batch) {
         List<String> names = batch.stream()
-                .flatMap(each -> run.writeFor(each).stream()
+                .flatMap(each -> writeFor(each).stream()
                         .map(write ->
                                 each.kind() == Obligation.Kind.SELF_RACE ? Pair.of(write, write) : Pair.of(write)))
                 .map(Pairs::shortName)
                 .distinct()
                 .toList();
-        return run.all.isFirstPass() && run.tasks.keySet().containsAll(run.all.owed(names))
+        return all.isFirstPass() && tasks.keySet().containsAll(all.owed(names))
                 ? plan
                 : plan.with(TestOption.FIRST_WRITES, String.join(",", names));
     }
 
-    /** Why a test with these faults cannot run. */
-    public static Optional<Sentences> problemWith(FaultPlan faults) {
-        return faults.kinds().stream()
-                .filter(fault -> !FAULTS.contains(fault))
-                .findFirst()
-                .map(
-                        fault -> new Sentences(
-                                "The check serial cannot use the fault " + fault.label()
-                                        + ", since its serial orders must run without faults",
-                                "remove the fault. The check delays messages and kills by itself, and can also aim power-failure"));
-    }
-
-    /** The events of the scenario that repeats this test. */
+    @Override
     public List<Event> events() {
         return PairEvents.of(List.copyOf(tasks.keySet()));
     }
 
+    @Override
     public History execute(Controls controls) throws InterruptedException, TestNode.NodeFailure {
         Actors actors = new Actors(controls, workload);
         Trials trials = begin(controls, actors);
@@ -267,7 +226,7 @@ public final class SerialRun {
         progress.accept(List.of());
     }
 
-    /** Runs the control of a hunt in place of the pairs: a few writes whose syncs are ignored, and a power failure. */
+    @Override
     public History executeControl(Controls controls, Runnable ignoreSyncs)
             throws InterruptedException, TestNode.NodeFailure {
         Actors actors = new Actors(controls, workload);
@@ -277,7 +236,7 @@ public final class SerialRun {
     }
 
     /** Runs the rounds of another session in place of the pairs. */
-    public History executeUndisturbed(Controls controls, UndisturbedRun rounds)
+    History executeUndisturbed(Controls controls, UndisturbedRun rounds)
             throws InterruptedException, TestNode.NodeFailure {
         Actors actors = new Actors(controls, workload);
         rounds.playOn(logIn(controls, actors));
@@ -300,16 +259,17 @@ public final class SerialRun {
         return trials;
     }
 
-    /** What the test has shown so far. */
+    @Override
     public List<Observation> observations() {
         return observations == null ? List.of() : observations.list();
     }
 
-    /** Says that the test has left pairs to those of other seeds, if it has. */
+    @Override
     public List<String> deferrals() {
         return hasScenario ? List.of() : all.remark(tasks.keySet()).stream().toList();
     }
 
+    @Override
     public List<String> warnings() {
         return List.copyOf(warnings);
     }

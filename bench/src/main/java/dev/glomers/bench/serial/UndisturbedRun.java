@@ -1,5 +1,7 @@
 package dev.glomers.bench.serial;
 
+import dev.glomers.bench.application.PairRun;
+import dev.glomers.bench.sim.TestNode;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
@@ -20,7 +22,7 @@ import java.util.stream.Collectors;
  * Repeats the rounds of a test on a fresh system, without their holds and crashes. Lasting damage cannot be repeated on the
  * system that has it, and it looks like a quota or a licence that has just ended. Only those end here too.
  */
-public final class UndisturbedRun {
+final class UndisturbedRun implements PairRun.Undisturbed {
     /** In this time, most jobs of a request end. */
     private static final long PAUSE_NANOS = Duration.ofMillis(250).toNanos();
 
@@ -51,6 +53,11 @@ public final class UndisturbedRun {
                         op -> Objects.requireNonNull(op.extra().get(RoundOps.ROUND)),
                         LinkedHashMap::new,
                         Collectors.toList()));
+    }
+
+    @Override
+    public History playOn(PairRun fresh, PairRun.Controls controls) throws InterruptedException, TestNode.NodeFailure {
+        return ((SerialRun) fresh).executeUndisturbed(controls, this);
     }
 
     void playOn(Rounds fresh) throws InterruptedException {

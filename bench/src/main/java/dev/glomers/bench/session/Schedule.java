@@ -1,6 +1,7 @@
 package dev.glomers.bench.session;
 
-import dev.glomers.bench.input.workload.ClientProtocols;
+import dev.glomers.bench.application.ApplicationClients;
+import dev.glomers.bench.application.PairRun;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultContext;
 import dev.glomers.bench.nemesis.FaultTiming;
@@ -30,7 +31,6 @@ import dev.glomers.bench.scenario.Event;
 import dev.glomers.bench.scenario.MessageRule;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.scenario.ScenarioPlayer;
-import dev.glomers.bench.serial.SerialRun;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.sim.FaultModel;
 import dev.glomers.bench.sim.Network;
@@ -93,7 +93,7 @@ final class Schedule {
     private long originNanos = Long.MAX_VALUE;
 
     /** Present after {@link #pairUp}. */
-    private @Nullable SerialRun pairs;
+    private @Nullable PairRun pairs;
 
     /** Present after {@link #createFaults}. */
     private @Nullable FaultContext faultContext;
@@ -180,8 +180,9 @@ final class Schedule {
     }
 
     /** Leaves the operations and faults to the rounds of a workload that sends pairs. */
-    SerialRun pairUp(Workload workload) {
-        pairs = new SerialRun(plan, workload, Optional.ofNullable(script).map(ScenarioPlayer::played));
+    PairRun pairUp(Workload workload) {
+        pairs = ApplicationClients.installed()
+                .pairs(plan, workload, Optional.ofNullable(script).map(ScenarioPlayer::played));
         return pairs;
     }
 
@@ -349,7 +350,7 @@ final class Schedule {
             faultContext.setFilter(guard.get());
         }
         if (followsPoints()) {
-            Points.connect(points, faultContext, ClientProtocols::label);
+            Points.connect(points, faultContext);
         }
         if (plan.faults().timing() == FaultTiming.REGULAR && !isScripted() && !faults.isEmpty()) {
             RegularSchedule regular = RegularSchedule.between(

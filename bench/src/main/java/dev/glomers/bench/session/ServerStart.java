@@ -1,8 +1,8 @@
 package dev.glomers.bench.session;
 
+import dev.glomers.bench.application.ApplicationClients;
 import dev.glomers.bench.client.Client;
-import dev.glomers.bench.client.http.HttpClient;
-import dev.glomers.bench.client.http.ReadinessProbe;
+import dev.glomers.bench.client.ServerProbe;
 import dev.glomers.bench.explain.SetupFailure;
 import dev.glomers.bench.plan.Readiness;
 import dev.glomers.bench.plan.Role;
@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Finds out when the nodes of a role are ready, if they are servers. A server that is not ready is probed again. */
-final class ServerStart implements ReadinessProbe.Fixes {
+final class ServerStart implements ServerProbe.Fixes {
     static final long PAUSE_NANOS = 100_000_000;
 
     private final Cluster cluster;
@@ -36,9 +36,9 @@ final class ServerStart implements ReadinessProbe.Fixes {
         this.loop = cluster.loop();
         this.role = role;
         if (role.readiness() instanceof Readiness.OpenPort open) {
-            probe(ids, new ReadinessProbe(open.port(), Optional.empty(), this));
+            probe(ids, ApplicationClients.installed().probe(open.port(), Optional.empty(), this));
         } else if (role.readiness() instanceof Readiness.HttpRequest http) {
-            probe(ids, new ReadinessProbe(http.port(), Optional.of(http.request()), this));
+            probe(ids, ApplicationClients.installed().probe(http.port(), Optional.of(http.request()), this));
         } else if (Supervisor.readyText(role.readiness()).isPresent()) {
             ids.forEach(this::watchLog);
         }
@@ -57,19 +57,19 @@ final class ServerStart implements ReadinessProbe.Fixes {
         isAbandoned = true;
     }
 
-    private void probe(List<String> ids, ReadinessProbe probe) {
+    private void probe(List<String> ids, ServerProbe probe) {
         for (String id : ids) {
             unready.put(id, new Sentences("it did not answer", ""));
             Client client = cluster.clients().open();
-            probeUntilReady(probe, id, client, new HttpClient(client));
+            probeUntilReady(probe, id, client);
         }
     }
 
-    private void probeUntilReady(ReadinessProbe probe, String id, Client client, HttpClient http) {
-        probe.probe(http, id, problem -> {
+    private void probeUntilReady(ServerProbe probe, String id, Client client) {
+        probe.probe(client, id, problem -> {
             if (problem.isPresent() && !isAbandoned) {
                 unready.put(id, problem.get());
-                loop.schedule(PAUSE_NANOS, () -> probeUntilReady(probe, id, client, http));
+                loop.schedule(PAUSE_NANOS, () -> probeUntilReady(probe, id, client));
             } else {
                 unready.remove(id);
                 client.close();

@@ -1,8 +1,8 @@
 package dev.glomers.bench.session;
 
+import dev.glomers.bench.application.PairRun;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.scenario.DeliveryRecorder;
-import dev.glomers.bench.serial.UndisturbedRun;
 import dev.glomers.bench.sim.EventLoop;
 import dev.glomers.bench.support.store.Store;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ public final class SessionSetup {
     Optional<Driver> driver = Optional.empty();
     Optional<DeliveryRecorder> deliveries = Optional.empty();
     Optional<ControlCourse> control = Optional.empty();
-    Optional<UndisturbedRun> undisturbed = Optional.empty();
+    Optional<PairRun.Undisturbed> undisturbed = Optional.empty();
     Optional<Path> usedFiles = Optional.empty();
     boolean recordsSyscalls;
     boolean wantsAllWarnings;

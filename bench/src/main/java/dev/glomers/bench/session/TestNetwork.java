@@ -2,7 +2,7 @@ package dev.glomers.bench.session;
 
 import dev.glomers.bench.client.Clients;
 import dev.glomers.bench.client.ServiceNodes;
-import dev.glomers.bench.input.workload.ClientProtocols;
+import dev.glomers.bench.client.traffic.Labels;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.sim.EventLoop;
@@ -33,7 +33,7 @@ record TestNetwork(TestPlan plan, EventLoop loop, Schedule schedule) {
                 schedule.deliveryPolicy(),
                 isVirtual ? log.and(new StormWarning(plan.nodes(), plan.hasServers(), loop, onStorm)) : log);
         network.connections().add(new Hosts(plan).addresses());
-        network.connections().labelWith(ClientProtocols::label);
+        network.connections().labelWith(Labels::of);
         if (plan.settings().environment().splitsTcp()) {
             network.connections().changePieces(new SegmentSplitter(new Seed(plan.seed()).fork("pieces")));
         }

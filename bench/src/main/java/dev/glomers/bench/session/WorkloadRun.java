@@ -1,13 +1,10 @@
 package dev.glomers.bench.session;
 
+import dev.glomers.bench.application.PairRun;
 import dev.glomers.bench.client.WorkloadClient;
-import dev.glomers.bench.input.workload.ClientProtocols;
 import dev.glomers.bench.nemesis.Faults;
 import dev.glomers.bench.nemesis.point.Points;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.serial.QuickCommits;
-import dev.glomers.bench.serial.SerialRun;
-import dev.glomers.bench.serial.UndisturbedRun;
 import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
@@ -44,7 +41,7 @@ record WorkloadRun(
         Recovery recovery,
         boolean nodesMayRunAhead,
         Optional<ControlCourse> control,
-        Optional<UndisturbedRun> undisturbed) {
+        Optional<PairRun.Undisturbed> undisturbed) {
     History execute() throws NodeFailure, InterruptedException {
         Faults faults = schedule.createFaults(network, cluster, new StartCost(cluster, recorder));
         if (cluster.plan().workload().clientProgram().isPresent()) {
@@ -80,14 +77,14 @@ record WorkloadRun(
 
     private History tryPairs(Faults faults) throws NodeFailure, InterruptedException {
         TestPlan plan = cluster.plan();
-        failOn(SerialRun.problemWith(plan.faults()));
-        SerialRun pairs = schedule.pairUp(workload);
+        failOn(PairRun.problemWith(plan.faults()));
+        PairRun pairs = schedule.pairUp(workload);
         Map<String, String> roles = new LinkedHashMap<>();
         plan.nodes().forEach(node -> roles.put(node, plan.roleOf(node).name()));
-        Points points = new Points(cluster, roles, ClientProtocols::label);
-        network.connections().setGate(new QuickCommits(cluster.loop(), points));
+        Points points = new Points(cluster, roles);
+        network.connections().setGate(pairs.gate(cluster.loop(), points));
         startSystem();
-        SerialRun.Controls parts = new SerialRun.Controls(
+        PairRun.Controls parts = new PairRun.Controls(
                 plan,
                 cluster,
                 cluster.clients(),
@@ -99,12 +96,12 @@ record WorkloadRun(
                 this::playOnFreshSystem,
                 schedule.originNanos());
         if (undisturbed.isPresent()) {
-            return pairs.executeUndisturbed(parts, undisturbed.get());
+            return undisturbed.get().playOn(pairs, parts);
         }
         return control.isPresent() ? pairs.executeControl(parts, control.get()::ignoreSyncs) : pairs.execute(parts);
     }
 
-    private void playOnFreshSystem(UndisturbedRun rounds) {
+    private void playOnFreshSystem(PairRun.Undisturbed rounds) {
         recorder.line("Repeating all attempts on a fresh system, without delays and crashes");
         Session.run(cluster.plan(), Optional.empty(), new SessionObserver() {
             @Override

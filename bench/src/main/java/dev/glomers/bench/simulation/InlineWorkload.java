@@ -1,6 +1,7 @@
 package dev.glomers.bench.simulation;
 
-import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.input.lookup.WorkloadLoader;
+import dev.glomers.bench.input.lookup.WrittenWorkloads;
 import dev.glomers.bench.support.yaml.Problem;
 import dev.glomers.bench.support.yaml.Problems;
 import dev.glomers.bench.support.yaml.YamlReader;
@@ -37,13 +38,15 @@ public final class InlineWorkload {
     public static InlineWorkload of(String name, String yaml) {
         Path directory = Path.of("").toAbsolutePath();
         Problems problems = new Problems(name);
-        new YamlReader(problems).read(yaml).ifPresent(root -> WorkloadLoader.isDefinition(root, directory));
+        new YamlReader(problems)
+                .read(yaml)
+                .ifPresent(root -> WrittenWorkloads.installed().isDefinition(root, directory));
         if (!problems.isEmpty()) {
             throw new IllegalArgumentException(CallSite.ofUser() + ": The workload " + name + " has mistakes:\n"
                     + problems.inOrder().stream().map(Problem::toString).collect(Collectors.joining("\n")));
         }
         String file = WorkloadLoader.WORKLOAD + ":\n" + yaml.indent(2);
-        return new InlineWorkload(WorkloadLoader.ofText(name, name, file, directory));
+        return new InlineWorkload(WrittenWorkloads.installed().ofText(name, name, file, directory));
     }
 
     NamedWorkload named() {

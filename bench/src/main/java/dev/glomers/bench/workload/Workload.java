@@ -3,9 +3,9 @@ package dev.glomers.bench.workload;
 import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 
+import dev.glomers.bench.client.MockService;
 import dev.glomers.bench.client.OnError;
 import dev.glomers.bench.client.WorkloadClient;
-import dev.glomers.bench.client.http.mock.MockServer;
 import dev.glomers.bench.workload.generator.Generator;
 import dev.glomers.bench.workload.generator.OpRule;
 import dev.glomers.checkers.Checker;
@@ -37,7 +37,7 @@ public record Workload(
         Optional<Generator> finalGenerator,
         OpRule rule,
         Checker checker,
-        Map<String, MockServer> mocks,
+        Map<String, MockService> mocks,
         Tolerance tolerance) {
     public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
@@ -99,7 +99,7 @@ public record Workload(
         return copy(this, set(Workload::checker).to(other));
     }
 
-    public Workload withMocks(Map<String, MockServer> servers) {
+    public Workload withMocks(Map<String, MockService> servers) {
         return copy(this, set(Workload::mocks).to(servers));
     }
 

@@ -4,7 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.input.lookup.WorkloadLoader;
+import dev.glomers.bench.input.lookup.WrittenWorkloads;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
 import dev.glomers.bench.workload.NamedWorkload;
@@ -23,7 +24,8 @@ import org.junit.jupiter.api.Test;
 
 final class TestPlanTest {
     private static final NamedWorkload ECHO = WorkloadLoader.find("echo", Path.of(""));
-    private static final NamedWorkload SHOP = WorkloadLoader.ofText("shop", "shop.yaml", """
+    private static final NamedWorkload SHOP =
+            WrittenWorkloads.installed().ofText("shop", "shop.yaml", """
             workload:
               port: 3000
               ready: GET /healthz

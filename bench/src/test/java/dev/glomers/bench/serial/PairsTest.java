@@ -5,7 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.application.PairRun;
+import dev.glomers.bench.input.lookup.WrittenWorkloads;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.sim.FaultModel;
 import dev.glomers.bench.support.Seed;
@@ -44,7 +45,8 @@ class PairsTest {
     }
 
     private static RoundClient client(String text) {
-        Workload workload = WorkloadLoader.ofText("shop", "shop.yaml", text, Path.of(""))
+        Workload workload = WrittenWorkloads.installed()
+                .ofText("shop", "shop.yaml", text, Path.of(""))
                 .create(WorkloadOptions.defaults(List.of("app"), new Seed(1)));
         return (RoundClient) workload.client().get();
     }
@@ -164,7 +166,7 @@ class PairsTest {
         Pairs pairs = new Pairs(graph(SHOP), 99, 7, FaultModel.LATEST);
         assertEquals(
                 List.of("order + order", "pay + pay", "refund + refund", "tag + tag"),
-                pairs.owed(List.of(SerialRun.ALL_WRITES)).stream()
+                pairs.owed(List.of(PairRun.ALL_WRITES)).stream()
                         .map(Pair::name)
                         .distinct()
                         .sorted()

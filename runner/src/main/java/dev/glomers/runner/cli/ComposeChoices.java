@@ -1,8 +1,8 @@
 package dev.glomers.runner.cli;
 
 import dev.glomers.bench.input.compose.ComposeSystem;
-import dev.glomers.bench.input.compose.PublishedPort;
 import dev.glomers.bench.input.compose.Unsupported;
+import dev.glomers.bench.input.system.PublishedPort;
 import dev.glomers.bench.support.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -3,7 +3,8 @@ package dev.glomers.runner.manual;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.input.lookup.WorkloadLoader;
+import dev.glomers.bench.input.lookup.WrittenWorkloads;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.picture.MessageJournal;
 import dev.glomers.bench.plan.TestOption;
@@ -64,7 +65,8 @@ final class EntryExamplesIT {
     @MethodSource("checks")
     void theExampleOfEachCheckPassesWithItsExampleNode(String check) {
         assertTrue(example(check).matches("(?s).*\n  check: \\{?" + check + "[:\n].*"), example(check));
-        NamedWorkload workload = WorkloadLoader.ofText(check, check + ".yaml", example(check), Path.of(""));
+        NamedWorkload workload =
+                WrittenWorkloads.installed().ofText(check, check + ".yaml", example(check), Path.of(""));
         Map<TestOption, String> options = Map.of(TestOption.RATE, "20", TestOption.TIME_LIMIT, "5");
         String node = CheckDescriptions.of(check).text("node");
 

@@ -2,7 +2,8 @@ package dev.glomers.runner.manual;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.input.lookup.WorkloadLoader;
+import dev.glomers.bench.input.lookup.WrittenWorkloads;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.ExperimentFiles;
 import dev.glomers.runner.experiment.ExperimentReader;
@@ -66,7 +67,7 @@ record ExampleProject(Path directory) {
 
     List<String> readWorkload(String yaml) {
         try {
-            var unused = WorkloadLoader.ofText("example", "example.yaml", yaml, directory);
+            var unused = WrittenWorkloads.installed().ofText("example", "example.yaml", yaml, directory);
             return List.of();
         } catch (WorkloadLoader.UnusableWorkloadException e) {
             return List.of(String.valueOf(e.getMessage()));

@@ -92,10 +92,4 @@ public final class FunctionProtocol implements ClientProtocol<FunctionProtocol.C
                     "correct the name after call, or give the function to serve"));
         }
     }
-
-    /** Calls do not travel over TCP. The label of one is the function's name. */
-    @Override
-    public Optional<String> label(String payload) {
-        return Optional.empty();
-    }
 }

@@ -38,8 +38,6 @@ public final class HttpProtocol implements ClientProtocol<HttpRequestSpec> {
     private static final String KEEP_ALIVE = "keep-alive";
     private static final Pattern REQUEST = Pattern.compile("(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) (/\\S*)");
     private static final Pattern WITH_SERVER = Pattern.compile("(?i)([A-Z]+ )?https?://[^/\\s]+(/.*)?");
-    private static final Pattern REQUEST_LINE = Pattern.compile("([A-Z]{3,10} \\S+) HTTP/1[.]\\d\r\n");
-    private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1[.]\\d (\\d{3}[^\r\n]*)\r\n");
 
     @Override
     public String key() {
@@ -199,12 +197,5 @@ public final class HttpProtocol implements ClientProtocol<HttpRequestSpec> {
                 keepAlive,
                 host,
                 mistakes);
-    }
-
-    /** The first line without the version: {@code PUT /items/7} or {@code 200 OK}. */
-    @Override
-    public Optional<String> label(String payload) {
-        Matcher line = (payload.startsWith("HTTP/") ? STATUS_LINE : REQUEST_LINE).matcher(payload);
-        return line.lookingAt() ? Optional.of(line.group(1)) : Optional.empty();
     }
 }

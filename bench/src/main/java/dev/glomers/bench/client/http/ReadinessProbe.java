@@ -1,9 +1,12 @@
 package dev.glomers.bench.client.http;
 
+import dev.glomers.bench.client.Client;
+import dev.glomers.bench.client.ServerProbe;
 import dev.glomers.checkers.text.Sentences;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * connection, the probe also tries one of the usual ports, so that the error can name the port at which the server
  * listens.
  */
-public final class ReadinessProbe {
+public final class ReadinessProbe implements ServerProbe {
     private static final long TIMEOUT_NANOS = 1_000_000_000;
     private static final List<Integer> USUAL_PORTS =
             List.of(80, 3000, 3001, 4000, 5000, 5001, 7000, 8000, 8001, 8081, 8443, 8888, 9000, 9090);
@@ -22,16 +25,9 @@ public final class ReadinessProbe {
     private final Optional<String> request;
     private final Fixes fixes;
     private final HostHeader host = new HostHeader();
+    private final Map<String, HttpClient> clients = new TreeMap<>();
     private int failedConnections;
     private @Nullable Integer otherOpenPort;
-
-    /** Tells the user how to change the readiness check, which depends on where the check is written. */
-    public interface Fixes {
-        /** @param port the port at which the server listens; empty if it is unknown */
-        String changePort(Optional<Integer> port);
-
-        String changeRequest();
-    }
 
     /** @param request such as {@code GET /healthz}; empty if a server is ready once it accepts connections */
     public ReadinessProbe(int port, Optional<String> request, Fixes fixes) {
@@ -40,8 +36,9 @@ public final class ReadinessProbe {
         this.fixes = fixes;
     }
 
-    /** Probes a node once. {@code done} takes the reason why the node is not ready, which is empty if it is ready. */
-    public void probe(HttpClient client, String node, Consumer<Optional<Sentences>> done) {
+    @Override
+    public void probe(Client own, String node, Consumer<Optional<Sentences>> done) {
+        HttpClient client = clients.computeIfAbsent(node, first -> new HttpClient(own));
         HttpMessage message = request.isPresent() ? new HttpMessage(request.get(), Map.of(), "") : CONNECT_ONLY;
         host.send(new HostHeader.Route(client, node, options(port)), message, response -> false, answer -> {
             if (answer instanceof HttpAnswer.Unsent unsent) {

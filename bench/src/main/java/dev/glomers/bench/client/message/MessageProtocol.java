@@ -90,12 +90,6 @@ public final class MessageProtocol implements ClientProtocol<MessageRequest> {
                         reply -> done.accept(reply.map(body -> new Body(request.rpc(), body))));
     }
 
-    /** Messages do not travel over TCP. The label of a message is its type. */
-    @Override
-    public Optional<String> label(String payload) {
-        return Optional.empty();
-    }
-
     private record Body(Rpc rpc, ObjectNode body) implements Response {
         @Override
         public @Nullable Object defaultResult(@Nullable Object sent, boolean isOneValue) {

@@ -18,9 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /** Requests that are one command for Redis, or several in a transaction. */
@@ -31,11 +29,6 @@ public final class RedisProtocol implements ClientProtocol<DatabaseRequest<Redis
     /** After these, a reply would no longer say what became of the next command. */
     private static final Pattern CHANGES_CONNECTION = Pattern.compile(
             "(?i)MULTI|EXEC|DISCARD|WATCH|[PS]?(UN)?SUBSCRIBE|MONITOR|P?SYNC|HELLO|AUTH|SELECT|RESET|QUIT|CLIENT");
-
-    private static final Pattern REQUEST = Pattern.compile("[*](\\d+)\r\n([$]\\d+\r\n.*)", Pattern.DOTALL);
-    private static final Pattern WORD = Pattern.compile("[$]\\d+\r\n([^\r\n]*)(\r\n)?");
-    private static final Pattern NIL = Pattern.compile("([$*]-1|_)\r\n");
-    private static final Pattern RESPONSE = Pattern.compile("(?:[:+-]|[$]\\d+\r\n)([^\r\n]*)\r\n");
 
     @Override
     public String key() {
@@ -96,26 +89,5 @@ public final class RedisProtocol implements ClientProtocol<DatabaseRequest<Redis
 
     public static DatabaseSession<RedisCommands> session(DatabaseConnection connection, RedisCommands first) {
         return new RedisSession(connection);
-    }
-
-    /** The words of the first command, such as {@code SET x 5}, or a reply of one line. */
-    @Override
-    public Optional<String> label(String payload) {
-        if (NIL.matcher(payload).matches()) {
-            return Optional.of("nil");
-        }
-        Matcher response = RESPONSE.matcher(payload);
-        if (response.matches()) {
-            return Optional.of(response.group(1));
-        }
-        Matcher request = REQUEST.matcher(payload);
-        if (!request.matches()) {
-            return Optional.empty();
-        }
-        return Optional.of(WORD.matcher(request.group(2))
-                .results()
-                .limit(Long.parseLong(request.group(1)))
-                .map(word -> word.group(1))
-                .collect(Collectors.joining(" ")));
     }
 }

@@ -73,11 +73,6 @@ public final class SqlProtocol implements ClientProtocol<DatabaseRequest<SqlTran
         };
     }
 
-    @Override
-    public Optional<String> label(String payload) {
-        return Optional.of(SqlLabels.of(payload)).filter(label -> !label.isEmpty());
-    }
-
     /** @param rows a list of objects, or null if no statement has a result set */
     private record Rows(JsonNode rows) implements Response {
         @Override

@@ -1,6 +1,5 @@
 package dev.glomers.bench.client.traffic;
 
-import dev.glomers.bench.client.http.HttpProtocol;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,8 +12,6 @@ public final class Traffic {
     static final String TLS = "TLS";
     static final String UNKNOWN = "an unknown protocol";
     static final String COMPRESSION = "compression";
-
-    private static final HttpProtocol HTTP = new HttpProtocol();
 
     private final Map<String, ConnectionReader> readers = new TreeMap<>();
 
@@ -76,13 +73,14 @@ public final class Traffic {
         if (RedisReader.isCommand(first)) {
             return new RedisReader();
         }
-        return HTTP.label(first).isPresent() ? Traffic::httpRequest : new Opaque(isTlsHandshake(first) ? TLS : UNKNOWN);
+        return Labels.ofHttp(first).isPresent()
+                ? Traffic::httpRequest
+                : new Opaque(isTlsHandshake(first) ? TLS : UNKNOWN);
     }
 
     /** Bytes without a request line continue a body. */
     private static List<Command> httpRequest(String payload) {
-        return HTTP
-                .label(payload)
+        return Labels.ofHttp(payload)
                 .map(line -> new Command(line, line.startsWith("GET ") ? Access.READ : Access.WRITE))
                 .stream()
                 .toList();

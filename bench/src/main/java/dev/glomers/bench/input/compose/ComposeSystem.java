@@ -1,5 +1,8 @@
 package dev.glomers.bench.input.compose;
 
+import dev.glomers.bench.input.system.ComposeFiles;
+import dev.glomers.bench.input.system.PublishedPort;
+import dev.glomers.bench.input.system.SystemReader;
 import dev.glomers.bench.support.Nearest;
 import dev.glomers.bench.support.yaml.KeyTable;
 import dev.glomers.bench.support.yaml.Yaml;
@@ -34,24 +37,17 @@ public record ComposeSystem(
         List<PublishedPort> otherPorts,
         Map<String, String> sources,
         List<Secret> secrets,
-        List<Unsupported> unsupported) {
-    public static final String KEY = "compose";
+        List<Unsupported> unsupported)
+        implements ComposeFiles.Translation {
+    public static final String KEY = ComposeFiles.KEY;
 
     /** The keys of the long form of {@link #KEY}. */
     public static final KeyTable KEYS = Objects.requireNonNull(
             KeyTable.readAll(ComposeSystem.class, "keys.txt").get(KEY));
 
-    private static final int MAX_SERVICES = 500;
     private static final String FILES = "files";
 
-    /**
-     * Reads the files, and reports their mistakes and what a test does not follow.
-     *
-     * @param changes the experiment's {@code services}, which change, remove and add services
-     * @param directory the absolute directory of the experiment
-     * @param shell the user's environment variables, which only cause warnings
-     * @param volumesOfImage returns the volumes that the image of a service with our keys declares. Only {@code volumes_from} needs them
-     */
+    /** As {@link ComposeFiles#read}. */
     public static ComposeSystem read(
             Yaml compose,
             Optional<Yaml> changes,
@@ -103,7 +99,7 @@ public record ComposeSystem(
 
         Set<String> leftOut = new TreeSet<>();
         Map<String, Project.Service> chosen = choose(project, profiles(options, project), own, leftOut);
-        if (!isFewEnough(chosen.size(), compose)) {
+        if (!SystemReader.isFewEnough(chosen.size(), compose)) {
             return none(compose);
         }
         chosen.replaceAll((name, service) -> service.with(support.withoutIgnored(name, service.keys())));
@@ -127,8 +123,8 @@ public record ComposeSystem(
             Project.Service service = Objects.requireNonNull(chosen.get(name));
             services.put(
                     name, new Yaml.Entry(service.name(), translator.translate(name, service, Trees.mapAt(own, name))));
-            ports.addAll(PublishedPort.of(name, service.keys()));
-            otherPorts.addAll(PublishedPort.unpublished(name, service.keys()));
+            ports.addAll(Ports.of(name, service.keys()));
+            otherPorts.addAll(Ports.unpublished(name, service.keys()));
         }
         Yaml.Mapping added = own.only(name -> !project.services().containsKey(name) && !leftOut.contains(name));
         checkAdded(added, project);
@@ -142,14 +138,6 @@ public record ComposeSystem(
                 sources.records(),
                 sources.secrets(),
                 support.unsupported());
-    }
-
-    /** Reports a system with too many services. Comparing all pairs of them would take minutes. */
-    public static boolean isFewEnough(int services, Yaml where) {
-        if (services > MAX_SERVICES) {
-            where.position().refuseWhole(services + " services", "at most " + MAX_SERVICES, "");
-        }
-        return services <= MAX_SERVICES;
     }
 
     static boolean isNone(Yaml value) {

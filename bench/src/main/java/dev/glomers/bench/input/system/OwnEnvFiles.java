@@ -1,6 +1,5 @@
 package dev.glomers.bench.input.system;
 
-import dev.glomers.bench.input.compose.DotEnv;
 import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.bench.support.yaml.YamlValues;
 import dev.glomers.checkers.text.Secret;
@@ -45,7 +44,7 @@ final class OwnEnvFiles {
         });
         return directories.stream()
                 .flatMap(each -> filesIn(each).stream())
-                .flatMap(file -> DotEnv.secretsIn(file).stream())
+                .flatMap(file -> ComposeFiles.installed().secretsIn(file).stream())
                 .toList();
     }
 

@@ -1,9 +1,7 @@
 package dev.glomers.bench.input.system;
 
-import dev.glomers.bench.input.compose.ComposeSystem;
-import dev.glomers.bench.input.compose.PublishedPort;
+import dev.glomers.bench.input.lookup.CaseWorkload;
 import dev.glomers.bench.input.secret.FileSecrets;
-import dev.glomers.bench.input.workload.CaseWorkload;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.ServiceSettings;
 import dev.glomers.bench.process.program.NodeVariables;
@@ -38,7 +36,7 @@ public record SystemDescription(
     private static final String SERVES_CLIENTS = "serves-clients";
 
     public static boolean isIn(Yaml.Mapping root) {
-        return root.has(ComposeSystem.KEY) || root.has(SystemReader.KEY);
+        return root.has(ComposeFiles.KEY) || root.has(SystemReader.KEY);
     }
 
     /** Empty if the file describes no system. From now on, the secrets of the system are masked. */
@@ -47,21 +45,22 @@ public record SystemDescription(
         Optional<Yaml> services = root.get(SystemReader.KEY);
         if (services.orElse(null) instanceof Yaml.Mapping named) {
             Secrets.exempt(named.entries().keySet());
-            if (!root.has(ComposeSystem.KEY)) {
+            if (!root.has(ComposeFiles.KEY)) {
                 maskOwnEnvFiles(file, root, Optional.empty());
                 noteSecrets(file, named);
             }
         }
-        return root.get(ComposeSystem.KEY)
+        return root.get(ComposeFiles.KEY)
                 .map(compose -> {
                     Problems problems = compose.position().problems();
                     int before = problems.inOrder().size();
-                    ComposeSystem system = ComposeSystem.read(
-                            compose,
-                            services,
-                            directory,
-                            System.getenv(),
-                            keys -> ImageKeys.declaredVolumes(keys, directory));
+                    ComposeFiles.Translation system = ComposeFiles.installed()
+                            .read(
+                                    compose,
+                                    services,
+                                    directory,
+                                    System.getenv(),
+                                    keys -> ImageKeys.declaredVolumes(keys, directory));
                     Secrets.exempt(system.services().entries().keySet());
                     maskOwnEnvFiles(file, root, Optional.of(system));
                     Secrets.add(secretsOf(system, file, root));
@@ -78,7 +77,7 @@ public record SystemDescription(
 
     /** Reads the secrets of a file's system. That needs no image and no program. */
     public static List<Secret> secretsIn(Path file, Yaml.Mapping root) {
-        Optional<ComposeSystem> system = composeWithoutImages(file, root);
+        Optional<ComposeFiles.Translation> system = composeWithoutImages(file, root);
         maskOwnEnvFiles(file, root, system);
         List<Secret> secrets = new ArrayList<>();
         system.ifPresent(found -> secrets.addAll(secretsOf(found, file, root)));
@@ -104,14 +103,15 @@ public record SystemDescription(
         return new ServiceSettings(values);
     }
 
-    private static Optional<ComposeSystem> composeWithoutImages(Path file, Yaml.Mapping root) {
+    private static Optional<ComposeFiles.Translation> composeWithoutImages(Path file, Yaml.Mapping root) {
         Optional<Yaml> own = root.get(SystemReader.KEY);
-        return root.get(ComposeSystem.KEY)
-                .map(compose -> ComposeSystem.read(compose, own, file.resolveSibling(""), Map.of(), keys -> List.of()));
+        return root.get(ComposeFiles.KEY)
+                .map(compose -> ComposeFiles.installed()
+                        .read(compose, own, file.resolveSibling(""), Map.of(), keys -> List.of()));
     }
 
-    private static Optional<Yaml> servicesOf(Optional<ComposeSystem> system, Yaml.Mapping root) {
-        return system.<Yaml>map(ComposeSystem::services).or(() -> root.get(SystemReader.KEY));
+    private static Optional<Yaml> servicesOf(Optional<ComposeFiles.Translation> system, Yaml.Mapping root) {
+        return system.<Yaml>map(ComposeFiles.Translation::services).or(() -> root.get(SystemReader.KEY));
     }
 
     /** Returns the secrets of the services, and masks them from now on. */
@@ -125,7 +125,7 @@ public record SystemDescription(
     }
 
     /** Makes the experiment the source of the secrets. A system that Java code describes has no such file. */
-    private static List<Secret> secretsOf(ComposeSystem system, Path file, Yaml.Mapping root) {
+    private static List<Secret> secretsOf(ComposeFiles.Translation system, Path file, Yaml.Mapping root) {
         Optional<Path> experiment =
                 Optional.of(file.toAbsolutePath().normalize()).filter(Files::isRegularFile);
         String archived = archivedText(root, system.sources());
@@ -136,9 +136,10 @@ public record SystemDescription(
     }
 
     /** These secrets keep their own files as their sources, so the experiment's plans do not depend on them. */
-    private static void maskOwnEnvFiles(Path file, Yaml.Mapping root, Optional<ComposeSystem> system) {
+    private static void maskOwnEnvFiles(Path file, Yaml.Mapping root, Optional<ComposeFiles.Translation> system) {
         Path directory = file.toAbsolutePath().normalize().resolveSibling("");
-        String archived = archivedText(root, system.map(ComposeSystem::sources).orElse(Map.of()));
+        String archived =
+                archivedText(root, system.map(ComposeFiles.Translation::sources).orElse(Map.of()));
         List<String> known = system.stream()
                 .flatMap(each -> each.secrets().stream())
                 .map(Secret::value)

@@ -1,6 +1,5 @@
 package dev.glomers.bench.input.system;
 
-import dev.glomers.bench.input.compose.ComposeSystem;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.ServiceSettings;
 import dev.glomers.bench.sim.Packet;
@@ -26,6 +25,7 @@ public record SystemReader(Path directory) {
 
     private static final String EXPECTED = "a map from names to services";
     private static final int MAX_NAME_LENGTH = 63;
+    private static final int MAX_SERVICES = 500;
 
     /**
      * Returns the services in the order in which they start. The result is incomplete after a mistake.
@@ -38,7 +38,7 @@ public record SystemReader(Path directory) {
             checkName(name, entry.key());
             entry.value().asMap("a map of command, env and so on").ifPresent(map -> written.put(name, map));
         });
-        if (!ComposeSystem.isFewEnough(written.size(), services)) {
+        if (!isFewEnough(written.size(), services)) {
             return List.of();
         }
         settings.forEach((path, value) -> set(written, path, value));
@@ -57,6 +57,14 @@ public record SystemReader(Path directory) {
                             "add serves-clients: true to the service that gets the workload's requests");
         }
         return inStartOrder(all, written);
+    }
+
+    /** Reports a system with too many services. Comparing all pairs of them would take minutes. */
+    public static boolean isFewEnough(int services, Yaml where) {
+        if (services > MAX_SERVICES) {
+            where.position().refuseWhole(services + " services", "at most " + MAX_SERVICES, "");
+        }
+        return services <= MAX_SERVICES;
     }
 
     private static void checkClient(

@@ -30,15 +30,4 @@ public final class ClientProtocols {
                 .filter(protocol -> request.has(protocol.key()))
                 .findFirst();
     }
-
-    /** As {@link ClientProtocol#label}, but an empty string if no protocol knows the payload. */
-    public static String label(String payload) {
-        for (ClientProtocol<?> protocol : OF_SERVERS) {
-            Optional<String> label = protocol.label(payload);
-            if (label.isPresent()) {
-                return label.get();
-            }
-        }
-        return "";
-    }
 }

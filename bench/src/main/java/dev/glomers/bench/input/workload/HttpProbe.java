@@ -8,6 +8,7 @@ import dev.glomers.bench.client.http.RoundTrip;
 import dev.glomers.bench.client.template.Template;
 import dev.glomers.bench.client.template.TemplateReader;
 import dev.glomers.bench.client.template.ValuePath;
+import dev.glomers.bench.input.lookup.WorkloadLoader;
 import dev.glomers.bench.support.EdnJson;
 import dev.glomers.bench.support.yaml.Problems;
 import dev.glomers.bench.support.yaml.Yaml;

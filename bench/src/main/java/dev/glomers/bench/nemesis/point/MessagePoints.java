@@ -1,7 +1,8 @@
 package dev.glomers.bench.nemesis.point;
 
-import dev.glomers.bench.client.sql.PreparedStatements;
 import dev.glomers.bench.client.traffic.Access;
+import dev.glomers.bench.client.traffic.Labels;
+import dev.glomers.bench.client.traffic.PreparedStatements;
 import dev.glomers.bench.sim.NetworkLog;
 import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.sim.Segment;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -32,7 +32,6 @@ final class MessagePoints implements NetworkLog {
 
     private final Map<String, String> roles;
     private final Visit.Listener listener;
-    private final UnaryOperator<String> labels;
     private final Map<String, PreparedStatements> prepared = new TreeMap<>();
 
     /** The last request on each connection, until its answer. */
@@ -41,8 +40,7 @@ final class MessagePoints implements NetworkLog {
     /** The shape of the last write on each connection, which tells its commit from others. */
     private final Map<String, String> lastWrites = new LinkedHashMap<>();
 
-    MessagePoints(Map<String, String> roles, UnaryOperator<String> labels, Visit.Listener listener) {
-        this.labels = labels;
+    MessagePoints(Map<String, String> roles, Visit.Listener listener) {
         this.roles = roles;
         this.listener = listener;
     }
@@ -56,7 +54,7 @@ final class MessagePoints implements NetworkLog {
             return;
         }
         Optional<List<String>> executed = statements.sent(payload);
-        String text = executed.map(all -> String.join("; ", all)).orElseGet(() -> labels.apply(payload));
+        String text = executed.map(all -> String.join("; ", all)).orElseGet(() -> Labels.of(payload));
         if (text.isEmpty() && executed.isEmpty()) {
             unanswered.remove(data.connection());
             visitUnreadable(data);

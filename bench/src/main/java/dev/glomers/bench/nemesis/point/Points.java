@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 public final class Points implements TcpGate {
     private final NodeControl cluster;
     private final Map<String, String> roles;
-    private final UnaryOperator<String> labels;
     private final Traffic traffic = new Traffic();
     private final List<Effect> effects = new ArrayList<>();
     private final Map<String, String> unreadable = new TreeMap<>();
@@ -68,20 +66,18 @@ public final class Points implements TcpGate {
      * It must become the gate of the network before the nodes connect, since they prepare their statements only once.
      *
      * @param roles the name of each node's role
-     * @param labels gives the text of a payload, or an empty string for an unknown protocol
      */
-    public Points(NodeControl cluster, Map<String, String> roles, UnaryOperator<String> labels) {
+    public Points(NodeControl cluster, Map<String, String> roles) {
         this.cluster = cluster;
         this.roles = roles;
-        this.labels = labels;
     }
 
     /** Lets a trigger follow the nodes of a test, which must not have started yet. */
-    public static void connect(PointTrigger trigger, FaultContext test, UnaryOperator<String> labels) {
+    public static void connect(PointTrigger trigger, FaultContext test) {
         Map<String, String> roles = new LinkedHashMap<>();
         test.victims().roles().forEach((role, nodes) -> nodes.forEach(node -> roles.put(node, role)));
         roles.keySet().retainAll(test.victims().all());
-        Points points = new Points(test.cluster(), roles, labels);
+        Points points = new Points(test.cluster(), roles);
         test.network().connections().setGate(points);
         trigger.follow(test, points::reportTo);
     }
@@ -91,7 +87,7 @@ public final class Points implements TcpGate {
         roles.forEach((node, role) -> cluster.node(node)
                 .disk()
                 .ifPresent(disk -> disk.setListener(new FilePoints(node, role, cluster.loop(), visits))));
-        messages = new MessagePoints(roles, labels, visits);
+        messages = new MessagePoints(roles, visits);
         return messages;
     }
 

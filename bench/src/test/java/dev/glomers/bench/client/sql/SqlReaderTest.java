@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.input.lookup.WrittenWorkloads;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -22,7 +22,7 @@ class SqlReaderTest {
                 read: {read-only: true, sql: db, query: SELECT 1}
                 add: {value: $unique, sql: db, query: '%s'}
             """.formatted(dialect.label(), sql.replace("'", "''"));
-        WorkloadLoader.ofText("w", "w.yaml", yaml, Path.of("."));
+        WrittenWorkloads.installed().ofText("w", "w.yaml", yaml, Path.of("."));
     }
 
     private static void assertRefused(SqlDialect dialect, String sql, String found) {

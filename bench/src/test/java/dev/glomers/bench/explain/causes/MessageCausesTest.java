@@ -2,7 +2,7 @@ package dev.glomers.bench.explain.causes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.glomers.bench.input.workload.ClientProtocols;
+import dev.glomers.bench.client.traffic.Labels;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.picture.MessageJournal;
 import dev.glomers.bench.sim.Packet;
@@ -207,8 +207,8 @@ final class MessageCausesTest {
         script.call(1000, 10, OpType.OK, 0, "add", 7L).call(20_000, 10, OpType.OK, 2, "read", List.of());
         now = 1_005_000_000;
         String command = "*3\r\n$4\r\nSADD\r\n$7\r\nnumbers\r\n$1\r\n7\r\n";
-        journal.sent(Packet.ofSegment(
-                "n0", "n2", Segment.of("198.18.0.1:6379", "198.18.0.3:10000", command), ClientProtocols::label));
+        journal.sent(
+                Packet.ofSegment("n0", "n2", Segment.of("198.18.0.1:6379", "198.18.0.3:10000", command), Labels::of));
         assertEquals("", cause(true));
     }
 

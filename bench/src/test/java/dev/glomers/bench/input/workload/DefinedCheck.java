@@ -2,6 +2,7 @@ package dev.glomers.bench.input.workload;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.input.lookup.WorkloadLoader;
 import dev.glomers.bench.workload.WorkloadOptions;
 import dev.glomers.checkers.Checker;
 import dev.glomers.checkers.Verdict;

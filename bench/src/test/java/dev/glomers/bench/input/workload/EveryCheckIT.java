@@ -9,6 +9,7 @@ import dev.glomers.bench.check.ObjectModel;
 import dev.glomers.bench.check.standin.Defect;
 import dev.glomers.bench.check.standin.Response;
 import dev.glomers.bench.check.standin.StandIn;
+import dev.glomers.bench.input.lookup.WorkloadLoader;
 import dev.glomers.bench.input.workload.CheckTable.Row;
 import dev.glomers.bench.input.workload.CheckTable.Values;
 import dev.glomers.bench.plan.Launch;

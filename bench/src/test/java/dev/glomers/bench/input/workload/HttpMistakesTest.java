@@ -3,7 +3,8 @@ package dev.glomers.bench.input.workload;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.glomers.bench.input.workload.WorkloadLoader.UnusableWorkloadException;
+import dev.glomers.bench.input.lookup.WorkloadLoader;
+import dev.glomers.bench.input.lookup.WorkloadLoader.UnusableWorkloadException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

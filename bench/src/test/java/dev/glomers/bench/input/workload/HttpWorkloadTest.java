@@ -15,6 +15,7 @@ import dev.glomers.bench.client.http.HttpMessage;
 import dev.glomers.bench.client.http.HttpServer;
 import dev.glomers.bench.client.http.HttpServer.Answer;
 import dev.glomers.bench.client.http.KeepAlive;
+import dev.glomers.bench.input.lookup.WorkloadLoader;
 import dev.glomers.bench.sim.Addresses;
 import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.sim.Networks;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.BenchRun;
 import dev.glomers.bench.check.CheckOptions;
+import dev.glomers.bench.input.lookup.WorkloadLoader;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.history.HistoryFile;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.BenchRun;
+import dev.glomers.bench.input.lookup.WorkloadLoader;
 import dev.glomers.bench.workload.WorkloadOptions;
 import dev.glomers.checkers.text.Sentences;
 import java.io.IOException;

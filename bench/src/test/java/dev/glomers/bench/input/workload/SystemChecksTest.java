@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.bench.client.http.HttpMessage;
 import dev.glomers.bench.client.http.mock.MockReader;
 import dev.glomers.bench.client.http.mock.Mocks;
+import dev.glomers.bench.input.lookup.WrittenWorkloads;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.support.yaml.Problems;
 import dev.glomers.bench.support.yaml.Yaml;
@@ -93,7 +94,8 @@ final class SystemChecksTest {
               check: %s
             """.formatted(undoes, check);
         String error = assertThrows(
-                        IllegalArgumentException.class, () -> WorkloadLoader.ofText("w", "w.yaml", yaml, Path.of("")))
+                        IllegalArgumentException.class,
+                        () -> WrittenWorkloads.installed().ofText("w", "w.yaml", yaml, Path.of("")))
                 .getMessage();
         assertTrue(String.valueOf(error).contains(message), error);
     }

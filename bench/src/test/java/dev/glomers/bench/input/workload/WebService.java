@@ -10,6 +10,7 @@ import dev.glomers.bench.client.TestClients;
 import dev.glomers.bench.client.WorkloadClient;
 import dev.glomers.bench.client.http.HttpMessage;
 import dev.glomers.bench.client.http.HttpServer;
+import dev.glomers.bench.input.lookup.WrittenWorkloads;
 import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.sim.Networks;
 import dev.glomers.bench.sim.VirtualEventLoop;
@@ -101,7 +102,7 @@ final class WebService {
 
     static NamedWorkload load(String keys) {
         String check = keys.contains("check: serial") ? "" : "  check: unique-ids\n";
-        return WorkloadLoader.ofText("w", "w.yaml", "workload:\n" + check + keys.indent(2), Path.of(""));
+        return WrittenWorkloads.installed().ofText("w", "w.yaml", "workload:\n" + check + keys.indent(2), Path.of(""));
     }
 
     /** The error with which a workload is refused. */

@@ -3,7 +3,7 @@ package dev.glomers.bench.session.output;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.glomers.bench.input.PreparedTest;
-import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.input.lookup.WorkloadLoader;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Readiness;
 import dev.glomers.bench.plan.Role;

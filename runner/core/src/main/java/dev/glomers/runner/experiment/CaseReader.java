@@ -1,7 +1,7 @@
 package dev.glomers.runner.experiment;
 
-import dev.glomers.bench.input.workload.CaseWorkload;
-import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.input.lookup.CaseWorkload;
+import dev.glomers.bench.input.lookup.WrittenWorkloads;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.checkers.text.WordTable;
@@ -121,7 +121,7 @@ record CaseReader(
     private Yaml.Scalar workload(Yaml value, String caseName) {
         if (value instanceof Yaml.Mapping) {
             Path file = caseName.isEmpty() ? workloadFiles.shared() : workloadFiles.ofCases();
-            if (!WorkloadLoader.isDefinition(value, file.resolveSibling(""))) {
+            if (!WrittenWorkloads.installed().isDefinition(value, file.resolveSibling(""))) {
                 return new Yaml.Scalar(value.position(), "", Yaml.Kind.NULL);
             }
             String name = caseName.isEmpty() ? file.toString() : new CaseWorkload(file.toString(), caseName).flag();

@@ -1,7 +1,7 @@
 package dev.glomers.runner.experiment;
 
+import dev.glomers.bench.input.lookup.WorkloadLoader;
 import dev.glomers.bench.input.system.CommandReader;
-import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.support.Nearest;

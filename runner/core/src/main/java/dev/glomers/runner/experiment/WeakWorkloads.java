@@ -1,6 +1,6 @@
 package dev.glomers.runner.experiment;
 
-import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.input.lookup.WorkloadLoader;
 import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.workload.WorkloadOptions;

@@ -1,13 +1,13 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.bench.application.PairRun;
 import dev.glomers.bench.hunt.FaultSeeds;
 import dev.glomers.bench.input.PreparedTest;
-import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.input.lookup.WorkloadLoader;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.nemesis.TestedFaults;
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.bench.serial.SerialRun;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
@@ -50,7 +50,7 @@ public final class CellTask {
                 && !cell.hasScenario()
                 && cell.option(TestOption.FIRST_WRITES).isEmpty()
                 && WorkloadLoader.sendsPairs(cell.workload());
-        return choosesPairs ? cell.withOptions(Map.of(TestOption.FIRST_WRITES, SerialRun.ALL_WRITES)) : cell;
+        return choosesPairs ? cell.withOptions(Map.of(TestOption.FIRST_WRITES, PairRun.ALL_WRITES)) : cell;
     }
 
     public static long seedOf(Cell cell, long runSeed) {

@@ -1,7 +1,7 @@
 package dev.glomers.runner.run;
 
 import dev.glomers.bench.input.InvalidTestException;
-import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.input.lookup.WorkloadLoader;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.program.NodeVariables;
 import dev.glomers.bench.support.yaml.Location;

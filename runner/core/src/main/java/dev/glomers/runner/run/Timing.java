@@ -1,6 +1,6 @@
 package dev.glomers.runner.run;
 
-import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.input.lookup.WorkloadLoader;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.SearchBudget;
 import dev.glomers.bench.workload.Workloads;

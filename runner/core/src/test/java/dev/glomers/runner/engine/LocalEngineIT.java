@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.input.PreparedTest;
-import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.input.lookup.WorkloadLoader;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;

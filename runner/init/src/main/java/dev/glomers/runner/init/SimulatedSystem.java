@@ -1,7 +1,8 @@
 package dev.glomers.runner.init;
 
+import dev.glomers.bench.input.lookup.WorkloadLoader;
+import dev.glomers.bench.input.lookup.WrittenWorkloads;
 import dev.glomers.bench.input.workload.HttpProbe;
-import dev.glomers.bench.input.workload.WorkloadLoader;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.RunningSimulation;
@@ -76,7 +77,7 @@ final class SimulatedSystem {
         NamedWorkload workload = load().workload();
         try {
 
-            WorkloadLoader.ofText(workload.name(), workload.flag(), text, directory);
+            WrittenWorkloads.installed().ofText(workload.name(), workload.flag(), text, directory);
         } catch (WorkloadLoader.UnusableWorkloadException e) {
             throw new NotRunning("The experiment cannot have the requests of init:\n" + e.getMessage());
         }

@@ -1,6 +1,7 @@
 package dev.glomers.bench.client.http.mock;
 
 import dev.glomers.bench.client.Mistakes;
+import dev.glomers.bench.client.MockService;
 import dev.glomers.bench.client.http.HttpMessage;
 import dev.glomers.bench.client.http.HttpServer;
 import dev.glomers.bench.sim.Addresses;
@@ -11,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Serves the requests that nodes send to a mock role, and reports those that the mock does not understand. */
-public final class MockServer {
+public final class MockServer implements MockService {
     private final String name;
     private final boolean keepsAlive;
     private final Function<HttpMessage, Optional<HttpServer.Answer>> routes;
@@ -29,7 +30,7 @@ public final class MockServer {
         this.mistakes = mistakes;
     }
 
-    /** Puts the server on the network at this address. */
+    @Override
     public void start(EventLoop loop, Connections connections, String address, Addresses nodes) {
         HttpServer.start(loop, connections, name, address, keepsAlive, new HttpServer.Handler() {
             @Override

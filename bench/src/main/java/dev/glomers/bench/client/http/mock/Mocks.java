@@ -1,6 +1,7 @@
 package dev.glomers.bench.client.http.mock;
 
 import dev.glomers.bench.client.Mistakes;
+import dev.glomers.bench.client.MockService;
 import dev.glomers.bench.client.http.HttpMessage;
 import dev.glomers.bench.client.http.HttpServer;
 import dev.glomers.bench.client.template.UnresolvedVariables;
@@ -35,8 +36,8 @@ public final class Mocks {
     }
 
     /** The mocked servers, by their host names. */
-    public Map<String, MockServer> servers(Mistakes mistakes) {
-        Map<String, MockServer> servers = new LinkedHashMap<>();
+    public Map<String, MockService> servers(Mistakes mistakes) {
+        Map<String, MockService> servers = new LinkedHashMap<>();
         for (Mock mock : mocks) {
             servers.put(
                     mock.server(),

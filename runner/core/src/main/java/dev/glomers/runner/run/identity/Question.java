@@ -2,7 +2,7 @@ package dev.glomers.runner.run.identity;
 
 import dev.glomers.bench.input.PlanFacts;
 import dev.glomers.bench.input.PreparedTest;
-import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.input.lookup.WorkloadLoader;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.process.cache.UsedFiles;
 import dev.glomers.bench.process.os.OwnedDirectories;

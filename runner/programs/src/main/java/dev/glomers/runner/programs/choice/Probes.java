@@ -1,6 +1,6 @@
 package dev.glomers.runner.programs.choice;
 
-import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.input.lookup.WorkloadLoader;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.process.SearchBudget;
 import dev.glomers.bench.process.TestThreads;

@@ -1,6 +1,6 @@
 package dev.glomers.runner.search.hunt;
 
-import dev.glomers.bench.input.workload.WorkloadLoader;
+import dev.glomers.bench.input.lookup.WorkloadLoader;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestPlan;

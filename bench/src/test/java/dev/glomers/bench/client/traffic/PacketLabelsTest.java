@@ -1,4 +1,4 @@
-package dev.glomers.bench.input.workload;
+package dev.glomers.bench.client.traffic;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -21,7 +21,7 @@ class PacketLabelsTest {
     private static Packet packet(Kind kind, String text) {
         String base64 = Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
         Segment segment = new Segment("198.18.0.1:1", "198.18.0.2:2", kind, base64);
-        return Packet.ofSegment("n0", "n1", segment, ClientProtocols::label);
+        return Packet.ofSegment("n0", "n1", segment, Labels::of);
     }
 
     @ParameterizedTest

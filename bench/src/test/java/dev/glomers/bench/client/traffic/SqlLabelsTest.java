@@ -1,4 +1,4 @@
-package dev.glomers.bench.client.sql;
+package dev.glomers.bench.client.traffic;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

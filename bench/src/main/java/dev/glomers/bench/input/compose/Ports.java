@@ -1,5 +1,6 @@
 package dev.glomers.bench.input.compose;
 
+import dev.glomers.bench.input.system.PublishedPort;
 import dev.glomers.bench.support.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,19 +9,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * A TCP port that a service publishes.
- *
- * @param target the port at which the service listens
- * @param published the port of the host; empty if Docker would choose one
- */
-public record PublishedPort(String service, int target, Optional<Integer> published) {
+/** Finds the ports of a service in its keys. */
+final class Ports {
     private static final Pattern SHORT_FORM =
             Pattern.compile("(?:(?:.*:)?(\\d{1,5})?(?:-\\d+)?:)?(\\d{1,5})(?:-\\d+)?(?:/tcp)?");
 
     /** How a label for Traefik, a variable for nginx-proxy, or a health check names the port of its service. */
     private static final Pattern MENTION = Pattern.compile(
             "(?:loadbalancer\\.server\\.port=|VIRTUAL_PORT=|^test=.*?(?:localhost|127\\.0\\.0\\.1):)(\\d{1,5})\\b");
+
+    private Ports() {}
 
     /** Returns the ports at which a service appears to listen without publishing them, as it does behind a proxy. */
     static List<PublishedPort> unpublished(String service, Yaml.Mapping keys) {

@@ -1,4 +1,4 @@
-package dev.glomers.bench.input.workload;
+package dev.glomers.bench.input.lookup;
 
 import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.wire.Json;
@@ -31,7 +31,7 @@ public record CaseWorkload(String file, String name) {
     }
 
     /** Finds the workload in the experiment. If it is not there, this reports a problem and returns nothing. */
-    Optional<Yaml> in(Yaml.Mapping experiment) {
+    public Optional<Yaml> in(Yaml.Mapping experiment) {
         if (experiment.get("cases").orElse(null) instanceof Yaml.Sequence cases) {
             for (Yaml item : cases.items()) {
                 if (item instanceof Yaml.Mapping each
@@ -45,7 +45,7 @@ public record CaseWorkload(String file, String name) {
     }
 
     /** A file with nothing but this workload, which the store of a test keeps in place of the whole experiment. */
-    static String standalone(Yaml workload) {
+    public static String standalone(Yaml workload) {
         return WorkloadLoader.WORKLOAD + ":" + block(workload, INDENT) + "\n";
     }
 

@@ -1,6 +1,6 @@
-package dev.glomers.bench.input.workload;
+package dev.glomers.bench.input.lookup;
 
-import dev.glomers.bench.input.workload.WorkloadLoader.UnusableWorkloadException;
+import dev.glomers.bench.input.lookup.WorkloadLoader.UnusableWorkloadException;
 import dev.glomers.bench.support.ShellWords;
 import java.io.IOException;
 import java.net.URL;
@@ -12,11 +12,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A class of a user's: {@code lock.jar:com.example.Lock}. The jar is shown as the user wrote it. */
-record JarClass(Path jar, String shown, String name) {
+public record JarClass(Path jar, String shown, String name) {
     private static final Pattern FORM = Pattern.compile("(.+[.]jar):([\\w.$]+)");
 
     /** @param directory for a relative path */
-    static Optional<JarClass> of(String text, Path directory) {
+    public static Optional<JarClass> of(String text, Path directory) {
         Matcher form = FORM.matcher(text);
         return form.matches()
                 ? Optional.of(new JarClass(whole(directory, form.group(1)), form.group(1), form.group(2)))
@@ -27,11 +27,11 @@ record JarClass(Path jar, String shown, String name) {
         return directory.resolve(ShellWords.withHome(jar)).toAbsolutePath().normalize();
     }
 
-    String simpleName() {
+    public String simpleName() {
         return name.replaceFirst(".*[.$]", "");
     }
 
-    <T> T create(Class<T> type) {
+    public <T> T create(Class<T> type) {
         if (!Files.isRegularFile(jar)) {
             throw new UnusableWorkloadException("there is no file " + shown);
         }
