@@ -34,9 +34,11 @@
   <modules>
     <module>checkers</module>
     <module>node</module>
-    <module>bench</module>
+    <module>simulator</module>
     <module>runner/programs</module>
     <module>runner/core</module>
+    <module>applications</module>
+    <module>bench</module>
     <module>runner/init</module>
     <module>runner/search</module>
     <module>runner</module>
@@ -182,15 +184,32 @@
       </dependency>
       <dependency>
         <groupId>dev.glomers</groupId>
-        <artifactId>bench</artifactId>
+        <artifactId>simulator</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.glomers</groupId>
+        <artifactId>simulator</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>dev.glomers</groupId>
+        <artifactId>applications</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.glomers</groupId>
+        <artifactId>applications</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>dev.glomers</groupId>
         <artifactId>bench</artifactId>
         <version>${project.version}</version>
-        <type>test-jar</type>
-        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>dev.glomers</groupId>

@@ -10,8 +10,8 @@
   </parent>
 
   <artifactId>bench</artifactId>
-  <name>Glomers simulator</name>
-  <description>The simulator, which runs the tests of Maelstrom in virtual time. It is a program, and a library for unit tests of nodes.</description>
+  <name>Glomers bench</name>
+  <description>The simulator as a program, and as a library for unit tests of nodes.</description>
 
   <properties>
     <main.class>dev.glomers.bench.cli.Main</main.class>
@@ -22,49 +22,13 @@
   <dependencies>
     <dependency>
       <groupId>dev.glomers</groupId>
-      <artifactId>checkers</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.glomers</groupId>
-      <artifactId>node</artifactId>
+      <artifactId>applications</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
       <!-- Only for the command line, so users of the library don't need it. -->
       <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.fressian</groupId>
-      <artifactId>fressian</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.httpcomponents.core5</groupId>
-      <artifactId>httpcore5</artifactId>
-    </dependency>
-    <dependency>
-      <!-- Reads the archives and layers of container images. -->
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
-    </dependency>
-    <dependency>
-      <!-- Decompresses zstd layers, without native code. -->
-      <groupId>io.airlift</groupId>
-      <artifactId>aircompressor</artifactId>
-    </dependency>
-    <dependency>
-      <!-- Reads HTML as a browser does. -->
-      <groupId>org.jsoup</groupId>
-      <artifactId>jsoup</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>commons-codec</groupId>
-      <artifactId>commons-codec</artifactId>
-      <version>1.19.0</version>
     </dependency>
     <!-- Only for users who test their nodes with JUnit. They have it already. -->
     <dependency>
@@ -73,28 +37,9 @@
       <version>${junit.version}</version>
       <scope>provided</scope>
     </dependency>
-    <dependency>
-      <!-- For the Java agent that preempts threads, and for the profile stack-maps. -->
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm</artifactId>
-      <version>${asm.version}</version>
-    </dependency>
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <resource>
-        <!-- Users pass this profile to docker run, and LinuxContainer does the same. -->
-        <directory>../docker</directory>
-        <targetPath>dev/glomers/bench/process/tracer</targetPath>
-        <includes>
-          <include>seccomp.json</include>
-        </includes>
-      </resource>
-    </resources>
     <testResources>
       <testResource>
         <directory>src/test/resources</directory>
@@ -108,25 +53,6 @@
       </testResource>
     </testResources>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- The runner's tests declare their needs in the same way. -->
-            <id>shared-test-classes</id>
-            <phase>process-test-classes</phase>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>**/needs/Need.class</include>
-              </includes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -166,19 +92,6 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>tracer</id>
-            <phase>process-classes</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <skip>${jars.only}</skip>
-              <executable>${project.basedir}/bin/make-tracer</executable>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
@@ -255,6 +168,16 @@
         <dependency>
           <groupId>dev.glomers</groupId>
           <artifactId>checkers</artifactId>
+          <type>test-jar</type>
+        </dependency>
+        <dependency>
+          <groupId>dev.glomers</groupId>
+          <artifactId>simulator</artifactId>
+          <type>test-jar</type>
+        </dependency>
+        <dependency>
+          <groupId>dev.glomers</groupId>
+          <artifactId>applications</artifactId>
           <type>test-jar</type>
         </dependency>
         <dependency>

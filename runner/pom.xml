@@ -229,7 +229,7 @@
       <dependencies>
         <dependency>
           <groupId>dev.glomers</groupId>
-          <artifactId>bench</artifactId>
+          <artifactId>simulator</artifactId>
           <type>test-jar</type>
         </dependency>
         <dependency>

@@ -22,7 +22,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.glomers</groupId>
-      <artifactId>bench</artifactId>
+      <artifactId>simulator</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.glomers</groupId>
@@ -181,7 +181,7 @@
       <dependencies>
         <dependency>
           <groupId>dev.glomers</groupId>
-          <artifactId>bench</artifactId>
+          <artifactId>simulator</artifactId>
           <type>test-jar</type>
         </dependency>
         <dependency>

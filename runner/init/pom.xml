@@ -25,6 +25,10 @@
       <artifactId>runner-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.glomers</groupId>
+      <artifactId>bench</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>
     </dependency>
@@ -42,7 +46,7 @@
       <dependencies>
         <dependency>
           <groupId>dev.glomers</groupId>
-          <artifactId>bench</artifactId>
+          <artifactId>simulator</artifactId>
           <type>test-jar</type>
         </dependency>
       </dependencies>

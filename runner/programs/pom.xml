@@ -22,7 +22,12 @@
   <dependencies>
     <dependency>
       <groupId>dev.glomers</groupId>
-      <artifactId>bench</artifactId>
+      <artifactId>simulator</artifactId>
+    </dependency>
+    <dependency>
+      <!-- Reads Maven's XML. -->
+      <groupId>org.jsoup</groupId>
+      <artifactId>jsoup</artifactId>
     </dependency>
     <dependency>
       <groupId>commons-io</groupId>
@@ -68,7 +73,7 @@
       <dependencies>
         <dependency>
           <groupId>dev.glomers</groupId>
-          <artifactId>bench</artifactId>
+          <artifactId>simulator</artifactId>
           <type>test-jar</type>
         </dependency>
       </dependencies>

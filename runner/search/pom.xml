@@ -24,6 +24,10 @@
       <groupId>dev.glomers</groupId>
       <artifactId>runner-core</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.glomers</groupId>
+      <artifactId>bench</artifactId>
+    </dependency>
   </dependencies>
 
   <profiles>
@@ -38,7 +42,7 @@
       <dependencies>
         <dependency>
           <groupId>dev.glomers</groupId>
-          <artifactId>bench</artifactId>
+          <artifactId>simulator</artifactId>
           <type>test-jar</type>
         </dependency>
         <dependency>

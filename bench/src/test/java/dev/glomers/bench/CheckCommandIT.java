@@ -75,8 +75,9 @@ class CheckCommandIT {
     @Test
     @Tag("short")
     void aStaleReadInAStoreOfMaelstromIsToldOnce() {
-        String store =
-                Path.of("src/test/resources/maelstrom-store").toAbsolutePath().toString();
+        String store = Path.of("../simulator/src/test/resources/maelstrom-store")
+                .toAbsolutePath()
+                .toString();
         BenchRun run = BenchRun.of(directory, List.of("check", store));
         assertEquals(1, run.exitCode(), run::toString);
         List<String> told = run.console()

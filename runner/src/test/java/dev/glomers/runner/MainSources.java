@@ -11,7 +11,16 @@ import java.util.stream.Stream;
 /** The main Java sources of all modules, for rules about their text. */
 public final class MainSources {
     public static final List<String> MODULES = List.of(
-            "checkers", "node", "bench", "runner/programs", "runner/core", "runner/init", "runner/search", "runner");
+            "checkers",
+            "node",
+            "simulator",
+            "applications",
+            "bench",
+            "runner/programs",
+            "runner/core",
+            "runner/init",
+            "runner/search",
+            "runner");
 
     private MainSources() {}
 

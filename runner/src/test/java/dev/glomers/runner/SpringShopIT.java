@@ -97,7 +97,7 @@ final class SpringShopIT {
     /** Stands in for {@code mvn install}, which {@link InstalledLibraryIT} tests, and which would compile everything again. */
     private static void installLibrary(Path repository) throws IOException {
         installPom(PROJECT, "glomers", repository);
-        for (String module : List.of("checkers", "node", "bench")) {
+        for (String module : List.of("checkers", "node", "simulator", "applications", "bench")) {
             String jar = installPom(PROJECT.resolve(module), module, repository) + ".jar";
             String classes = PROJECT.resolve(module + "/target/classes").toString();
             ToolProvider tool = ToolProvider.findFirst("jar").orElseThrow();

@@ -35,6 +35,7 @@ class ArchitectureIT {
             "nemesis",
             "scenario",
             "plan",
+            "application",
             "serial",
             "explain",
             "check",

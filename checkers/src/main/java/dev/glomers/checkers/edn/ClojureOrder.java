@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +23,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The hash is the 32-bit MurmurHash3 (Austin Appleby, public domain) with seed 0.
  */
 public final class ClojureOrder {
-    private static final int MAX_ARRAY_MAP = 8;
+    /** A map with more keys than this is in the order of their hashes. */
+    public static final int MAX_ARRAY_MAP = 8;
+
     private static final int BITS = 5;
     private static final int KEYWORD_SALT = 0x9e3779b9;
     private static final int C1 = 0xcc9e2d51;
@@ -31,8 +34,20 @@ public final class ClojureOrder {
     private ClojureOrder() {}
 
     public static <T extends @Nullable Object> List<T> ofSet(Collection<T> elements) {
+        return sorted(elements, ClojureOrder::hash);
+    }
+
+    /** Sorts the names of the keywords that are the keys of a map. JSON can give them any text. */
+    public static List<String> ofKeywordMap(Collection<String> names) {
+        return isArrayMap(names.size())
+                ? new ArrayList<>(names)
+                : sorted(names, name -> symbolHash(name) + KEYWORD_SALT);
+    }
+
+    /** The sort is stable, and keys with equal hashes stay in the order of insertion in Clojure too. */
+    private static <T extends @Nullable Object> List<T> sorted(Collection<T> elements, ToIntFunction<T> hash) {
         List<T> sorted = new ArrayList<>(elements);
-        sorted.sort(Comparator.comparing(ClojureOrder::rank));
+        sorted.sort(Comparator.comparingLong(element -> rankOfHash(hash.applyAsInt(element))));
         return sorted;
     }
 
@@ -48,7 +63,10 @@ public final class ClojureOrder {
 
     /** The position of a value in a set: lower ranks come first. */
     public static long rank(@Nullable Object value) {
-        int hash = hash(value);
+        return rankOfHash(hash(value));
+    }
+
+    private static long rankOfHash(int hash) {
         long rank = 0;
         for (int shift = 0; shift < Integer.SIZE; shift += BITS) {
             rank = rank << BITS | hash >>> shift & (1 << BITS) - 1;
@@ -90,7 +108,7 @@ public final class ClojureOrder {
 
     private static int symbolHash(String name) {
         int slash = name.indexOf('/');
-        boolean qualified = slash > 0 && name.length() > 1;
+        boolean qualified = slash >= 0 && name.length() > 1;
         String local = qualified ? name.substring(slash + 1) : name;
         int namespace = qualified ? name.substring(0, slash).hashCode() : 0;
         int hash = hashOfChars(local);

@@ -50,7 +50,8 @@ final class ContinuousIntegrationIT {
         for (String other : List.of("make", "git", "go", "sysctl")) {
             script("bin/" + other, "exit 0");
         }
-        for (String module : List.of(".", "checkers", "node", "bench", "runner/core", "runner")) {
+        for (String module :
+                List.of(".", "checkers", "node", "simulator", "applications", "bench", "runner/core", "runner")) {
             Path pom = folder.resolve("glomers").resolve(module).resolve("pom.xml");
             Files.createDirectories(pom.getParent());
             Files.writeString(pom, "<project/>");

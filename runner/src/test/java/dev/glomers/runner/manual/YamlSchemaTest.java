@@ -23,7 +23,11 @@ import tools.jackson.databind.node.ObjectNode;
 /** Generates the JSON Schemas of experiments and workloads, and tries them on good and bad files. */
 final class YamlSchemaTest {
     private static final List<String> DIRECTORIES_WITH_YAML = List.of(
-            "../experiments", "../bench/src/main/resources", "../bench/src/test/resources", "src/test/resources");
+            "../experiments",
+            "../simulator/src/main/resources",
+            "../applications/src/main/resources",
+            "../bench/src/test/resources",
+            "src/test/resources");
 
     @Test
     void theCommittedSchemasFollowFromTheCode() throws IOException {

@@ -57,7 +57,7 @@ final class HintsIT {
     @Test
     void noCauseMakesUpAHintOfItsOwn() throws IOException {
         List<String> authors = new ArrayList<>();
-        try (Stream<Path> files = Files.list(Path.of("src/main/java/dev/glomers/bench/explain/causes"))) {
+        try (Stream<Path> files = Files.list(Path.of("../simulator/src/main/java/dev/glomers/bench/explain/causes"))) {
             for (Path file : files.toList()) {
                 if (Files.readString(file).contains("withHint(")) {
                     authors.add(file.getFileName().toString());

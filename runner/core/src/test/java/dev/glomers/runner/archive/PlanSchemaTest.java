@@ -44,8 +44,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The published schema is that of the records, and fits the plans in stores and the example in the manual. */
 final class PlanSchemaTest {
-    private static final Path PUBLISHED =
-            Path.of("../../bench/src/main/resources/dev/glomers/bench/input/plan-" + SavedPlan.SCHEMA + ".schema.json");
+    private static final Path PUBLISHED = Path.of(
+            "../../simulator/src/main/resources/dev/glomers/bench/input/plan-" + SavedPlan.SCHEMA + ".schema.json");
 
     private static String generated() {
         ObjectNode schema = Json.object()

@@ -30,8 +30,8 @@ final class WorkloadEntries {
 
     private static HelpEntry entry(String name, Descriptions described) {
         String flags = described.has("flags") ? ", with " + code(described.text("flags")) : "";
-        String source =
-                "[%s.yaml](../bench/src/main/resources/dev/glomers/bench/input/workload/%s.yaml)".formatted(name, name);
+        String source = "[%s.yaml](../applications/src/main/resources/dev/glomers/bench/input/workload/%s.yaml)"
+                .formatted(name, name);
         return WORKLOADS.entry(
                 name,
                 paragraph(described.text("summary"))

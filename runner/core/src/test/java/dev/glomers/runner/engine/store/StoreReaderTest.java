@@ -371,7 +371,7 @@ final class StoreReaderTest {
     @Test
     void aRaceInALogIsAWarningOfAValidTest() throws IOException {
         Path log = Files.createDirectories(folder.resolve("node-logs")).resolve("n0.log");
-        Files.copy(Path.of("../../bench/src/test/resources/panics/go-race.txt"), log);
+        Files.copy(Path.of("../../simulator/src/test/resources/panics/go-race.txt"), log);
         assertEquals(
                 List.of("Node n0 logged an error: DATA RACE (main.go:40).\n"
                         + "Fix: in line 40 of main.go, guard what several threads or goroutines use at the same time,"

@@ -150,7 +150,7 @@ public final class KnownFailures {
         boolean hasShapes = plan.nodes().size() > 1
                 && !plan.faults().isEmpty()
                 && !plan.workload().sendsPairs();
-        if (plan.faultModel().isAtLeast(FaultModel.V4)
+        if (plan.faultModel().isNewerThan(FaultModel.V3)
                 && (plan.killsNeedWork()
                         || hasShapes
                         || plan.nodeRoles().stream().anyMatch(Role::speaksMaelstrom))) {
