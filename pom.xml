@@ -74,7 +74,6 @@
     <archunit.version>1.5.0</archunit.version>
     <asm.version>9.10.1</asm.version>
     <clojure.version>1.12.6</clojure.version>
-    <jmh.version>1.37</jmh.version>
     <selenium.version>4.52.0</selenium.version>
     <jazzer.version>0.30.0</jazzer.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
@@ -359,12 +358,6 @@
         <groupId>org.clojure</groupId>
         <artifactId>clojure</artifactId>
         <version>${clojure.version}</version>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>org.openjdk.jmh</groupId>
-        <artifactId>jmh-core</artifactId>
-        <version>${jmh.version}</version>
         <scope>test</scope>
       </dependency>
       <dependency>

@@ -55,25 +55,6 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- JMH generates code for its benchmarks. They are among the tests, so that the jar doesn't contain that code. -->
-            <id>default-testCompile</id>
-            <configuration>
-              <annotationProcessorPaths combine.children="append">
-                <path>
-                  <groupId>org.openjdk.jmh</groupId>
-                  <artifactId>jmh-generator-annprocess</artifactId>
-                  <version>${jmh.version}</version>
-                </path>
-              </annotationProcessorPaths>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
           <execution>
@@ -184,17 +165,12 @@
           <groupId>org.clojure</groupId>
           <artifactId>clojure</artifactId>
         </dependency>
-        <dependency>
-          <groupId>org.openjdk.jmh</groupId>
-          <artifactId>jmh-core</artifactId>
-        </dependency>
       </dependencies>
     </profile>
     <profile>
-      <!-- For measurements/checkers and measurements/shrink. -->
+      <!-- For the long histories of measurements/commands. -->
       <id>benchmark</id>
       <properties>
-        <benchmark.main>dev.glomers.bench.benchmark.BenchmarkCheckers</benchmark.main>
         <benchmark.arguments/>
       </properties>
       <build>
@@ -212,7 +188,7 @@
                 <configuration>
                   <executable>${java.home}/bin/java</executable>
                   <classpathScope>test</classpathScope>
-                  <commandlineArgs>-cp %classpath ${benchmark.main} ${benchmark.arguments}</commandlineArgs>
+                  <commandlineArgs>-cp %classpath dev.glomers.bench.benchmark.WriteHistory ${benchmark.arguments}</commandlineArgs>
                 </configuration>
               </execution>
             </executions>

@@ -4,7 +4,7 @@ on:
   push:
     branches: [main]
   pull_request:
-    paths: [Dockerfile, docker/**, measurements/official_verdicts/**, measurements/official-verdicts, .github/workflows/maelstrom.yml]
+    paths: [Dockerfile, docker/**, measurements/official-verdicts/**, .github/workflows/maelstrom.yml]
   workflow_dispatch:
 permissions:
   contents: read
@@ -26,7 +26,7 @@ jobs:
               .ci/keep-going ./mvnw -Dtest=MaelstromFaultsIT,MaelstromVerdictsIT,DifferencesFromMaelstromIT test
               .ci/check-skips /dev/null
           - name: verdicts
-            command: measurements/official-verdicts
+            command: measurements/measure official-verdicts
     steps:
       - uses: actions/checkout@v7
         with:

@@ -94,7 +94,7 @@ export default {
   themeConfig: {
     nav: [
       { text: 'Manual', link: '/docs/' },
-      { text: 'Finds', link: '/results/finds/' },
+      { text: 'Finds', link: '/results/studies/finds/' },
       { text: 'Reports', link: '/results/' },
       { text: 'Release notes', link: '/CHANGELOG' },
     ],

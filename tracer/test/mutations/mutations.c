@@ -1,4 +1,4 @@
-// Plants one bug in the traced program, for measurements/mutants. DISK.md describes the interface. This file is no part
+// Plants one bug in the traced program, for measurements/measure mutants. DISK.md describes the interface. This file is no part
 // of the tracer that users get: the script beside it links it into a second program, with the linker's option --wrap.
 #include "base/log.h"
 #include "core/memory.h"

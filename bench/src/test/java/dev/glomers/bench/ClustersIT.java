@@ -42,9 +42,13 @@ class ClustersIT {
         String options = "-w lin-kv --concurrency 4n --rate 30 --time-limit 15 --seed 4"
                 + " --nemesis partition,kill,pause,reset --nemesis-interval 3 --nemesis-warmup 3 --fault-model 3";
         BenchRun first = run(
-                Files.createDirectory(directory.resolve("1")), "../experiments/servers/etcd/adapters/etcd.py", options);
+                Files.createDirectory(directory.resolve("1")),
+                "../experiments/hunts/servers/etcd/adapters/etcd.py",
+                options);
         BenchRun second = run(
-                Files.createDirectory(directory.resolve("2")), "../experiments/servers/etcd/adapters/etcd.py", options);
+                Files.createDirectory(directory.resolve("2")),
+                "../experiments/hunts/servers/etcd/adapters/etcd.py",
+                options);
 
         assertEquals(0, first.exitCode(), first::toString);
         assertEquals(files(first), files(second));
@@ -59,7 +63,7 @@ class ClustersIT {
         needs(Need.pythonModule("grpc"));
         BenchRun run = run(
                 directory,
-                "../experiments/servers/etcd/adapters/etcd-grpc.py",
+                "../experiments/hunts/servers/etcd/adapters/etcd-grpc.py",
                 // This seed's partitions leave no majority, so only the warm-up is sure to have ops that succeed.
                 "-w lin-kv --concurrency 2n --rate 30 --time-limit 10 --seed 2"
                         + " --nemesis partition --nemesis-interval 3 --nemesis-warmup 3");
@@ -79,7 +83,7 @@ class ClustersIT {
         needs(Need.NAMESPACES, Need.program("redis-server"));
         BenchRun run = run(
                 directory,
-                "../experiments/servers/redis/sentinel/redis_sentinel.py",
+                "../experiments/hunts/servers/redis/sentinel/redis_sentinel.py",
                 "-w g-set --rate 20 --time-limit 40 --seed 1 --nemesis partition");
 
         assertEquals(1, run.exitCode(), run::toString);
@@ -95,7 +99,7 @@ class ClustersIT {
                 directory,
                 "shrink -w g-set --clock virtual --node-count 3 --rate 20 --time-limit 20 --seed 1 --nemesis partition"
                         + " --trials 8 --budget 600 --bin "
-                        + Path.of("../experiments/servers/redis/sentinel/redis_sentinel.py")
+                        + Path.of("../experiments/hunts/servers/redis/sentinel/redis_sentinel.py")
                                 .toAbsolutePath()
                                 .normalize());
 

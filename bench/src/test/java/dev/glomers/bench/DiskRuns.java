@@ -14,7 +14,7 @@ import java.util.List;
 /** Runs Python nodes that keep a set of numbers in files. */
 final class DiskRuns {
     static final Path PYTHON = Path.of("/usr/bin/python3");
-    static final String WORKLOAD = absolute("../experiments/servers/python/acknowledged.yaml");
+    static final String WORKLOAD = absolute("../experiments/hunts/servers/python/acknowledged.yaml");
 
     private DiskRuns() {}
 
@@ -28,7 +28,7 @@ final class DiskRuns {
 
     /** One of the stores with planted bugs. */
     static String store(String name) {
-        return absolute("../experiments/crash-recovery/" + name);
+        return absolute("../experiments/hunts/crash-recovery/" + name);
     }
 
     static BenchRun test(Path directory, String flags, String... scriptAndArguments) {

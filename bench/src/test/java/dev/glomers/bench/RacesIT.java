@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Preemptions show races between threads, reproduce, shrink, and leave correct nodes valid. */
 class RacesIT {
     private static final Path SOURCES =
-            Path.of("../experiments/races").toAbsolutePath().normalize();
+            Path.of("../experiments/hunts/races").toAbsolutePath().normalize();
     private static final String IDS = "test -w unique-ids --node-count 1 --concurrency 4 --rate 100 --time-limit 4";
 
     @TempDir

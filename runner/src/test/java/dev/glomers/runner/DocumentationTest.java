@@ -88,7 +88,7 @@ final class DocumentationTest {
     private static List<Path> pages() throws IOException {
         List<Path> pages = new ArrayList<>(pagesIn("docs", Integer.MAX_VALUE));
         // Deeper in results are the reports of runs, which may be a user's own.
-        for (String directory : List.of("", "node/examples", "results", "results/finds")) {
+        for (String directory : List.of("", "node/examples", "results", "results/studies", "results/studies/finds")) {
             pages.addAll(pagesIn(directory, 1));
         }
         return pages;
@@ -99,7 +99,7 @@ final class DocumentationTest {
         List<Path> pages = pages();
         MainSources.MODULES.forEach(module -> pages.add(PROJECT.resolve(module + "/README.md")));
         pages.addAll(pagesIn("tracer", 1));
-        pages.addAll(pagesIn("experiments", 2));
+        pages.addAll(pagesIn("experiments", 3));
         List<Link> dead = pages.stream()
                 .flatMap(page -> links(page).stream())
                 .filter(link -> !link.leadsSomewhere())

@@ -102,7 +102,7 @@ class ExperimentsIT {
         needs(Need.NAMESPACES, Need.REDIS, Need.POSTGRESQL, Need.program("etcd"));
         Printed run = Printed.by(
                 "run",
-                "../experiments/servers/lost-writes/lost-writes.yaml",
+                "../experiments/hunts/servers/lost-writes/lost-writes.yaml",
                 "--only",
                 cases,
                 "--results",

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The pages in results/finds have the experiments that they name, and these still show their bugs. */
+/** The pages in results/studies/finds have the experiments that they name, and these still show their bugs. */
 final class FindsIT {
     private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
     private static final String PYTHON = "/usr/bin/python3";
@@ -30,7 +30,7 @@ final class FindsIT {
     private record Ended(int exitCode, String output) {}
 
     private static Ended finds(Path project, String action) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(PYTHON, project + "/experiments/finds/finds.py", action)
+        Process process = new ProcessBuilder(PYTHON, project + "/experiments/hunts/finds/finds.py", action)
                 .redirectErrorStream(true)
                 .start();
         process.getOutputStream().close();
@@ -54,14 +54,15 @@ final class FindsIT {
 
     @Test
     void theCheckNoticesAMissingScenarioAStrayPageAndAnOldTable(@TempDir Path copy) throws Exception {
-        for (String directory : List.of("experiments/finds", "experiments/servers/corpus", "results/finds")) {
+        for (String directory :
+                List.of("experiments/hunts/finds", "experiments/hunts/servers/corpus", "results/studies/finds")) {
             Path target = Files.createDirectories(copy.resolve(directory));
             PathUtils.copyDirectory(PROJECT.resolve(directory), target, LinkOption.NOFOLLOW_LINKS);
         }
         Files.createFile(copy.resolve("glomers"));
-        Files.delete(copy.resolve("experiments/finds/jgroups-raft/jgroups-raft-read-commits.txt"));
-        Files.delete(copy.resolve("experiments/finds/turso/system.json"));
-        Files.createFile(copy.resolve("results/finds/stray.md"));
+        Files.delete(copy.resolve("experiments/hunts/finds/jgroups-raft/jgroups-raft-read-commits.txt"));
+        Files.delete(copy.resolve("experiments/hunts/finds/turso/system.json"));
+        Files.createFile(copy.resolve("results/studies/finds/stray.md"));
 
         Ended check = finds(copy, "check");
 

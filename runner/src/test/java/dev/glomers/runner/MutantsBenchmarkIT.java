@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests {@code measurements/mutants}. The tracer's own tests cover the mutations. */
+/** Tests {@code measurements/mutants/run}. The tracer's own tests cover the mutations. */
 final class MutantsBenchmarkIT {
     private static String run(String... command) throws Exception {
         Process process = new ProcessBuilder(command)
@@ -29,7 +29,7 @@ final class MutantsBenchmarkIT {
     @Test
     void theStatisticsAndTheScreeningPassTheirTests() throws Exception {
         needs(Need.PYTHON);
-        run("/usr/bin/python3", "-B", "measurements/mutation/test_mutants.py");
+        run("/usr/bin/python3", "-B", "measurements/mutants/test_mutants.py");
     }
 
     @Test
@@ -42,7 +42,7 @@ final class MutantsBenchmarkIT {
                 "target,mutation,group\nraft,sync:log after sync:log sync:log,development\n");
         Path results = directory.resolve("hunts.jsonl");
         String[] command = {
-            "measurements/mutants",
+            "measurements/mutants/run",
             "this",
             "--starts=1",
             "--budget=60",

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(1800)
 final class SpringShopIT {
     private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
-    private static final Path EXAMPLE = PROJECT.resolve("experiments/systems/spring-shop");
+    private static final Path EXAMPLE = PROJECT.resolve("experiments/hunts/systems/spring-shop");
     private static final String GUIDE = "java.md#test-a-spring-boot-service-from-junit";
     private static final String HEADING = "## Test a Spring Boot service from JUnit";
 

@@ -3,20 +3,16 @@ package dev.glomers.bench.benchmark;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.bench.benchmark.Measurement.Part;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.linearizable.LinearizableRegisterChecker;
-import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.openjdk.jmh.runner.RunnerException;
 
 class ScenarioIT {
     private static final int OPS = 1_000;
@@ -72,18 +68,6 @@ class ScenarioIT {
                     Validity.VALID,
                     new LinearizableRegisterChecker(4 * ops).check(history).validity(),
                     () -> scenario + " with " + ops + " ops");
-        }
-    }
-
-    @Test
-    void aMeasurementTellsColdFromWarm(@TempDir Path folder) throws RunnerException {
-        // JMH lets one benchmark run at a time on a machine; this one is none, and may run beside another build's.
-        System.setProperty("jmh.ignoreLock", "true");
-        String log = folder.resolve("log").toString();
-        for (Part part : Part.values()) {
-            Measurement measured = Measurement.of(Scenario.UNIQUE_IDS, part, OPS, 0, 3, log);
-            assertTrue(measured.coldMs() > 0 && measured.warmMs() > 0, measured::toString);
-            assertEquals(0, measured.growthSince(measured));
         }
     }
 }

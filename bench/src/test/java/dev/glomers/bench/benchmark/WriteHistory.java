@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 
-/** Writes the history of a {@link Scenario} to a file, for {@code measurements/commands}. */
+/** Writes the history of a {@link Scenario} to a file, for {@code measurements/measure commands}. */
 public final class WriteHistory {
     private WriteHistory() {}
 

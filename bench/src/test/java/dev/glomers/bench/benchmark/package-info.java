@@ -1,7 +1,4 @@
-/**
- * How long the checkers take, and how it grows: {@code measurements/checkers} runs it, no test does. What it
- * measures, the histories of {@link dev.glomers.bench.benchmark.Scenario}, is tested.
- */
+/** Writes long histories, on which {@code measurements/measure commands} times the checkers. */
 @NullMarked
 package dev.glomers.bench.benchmark;
 

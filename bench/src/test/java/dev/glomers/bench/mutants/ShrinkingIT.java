@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What is left of a failing run. {@link BenchmarkShrink} has it for all mutants. */
+/** What is left of a failing run. */
 class ShrinkingIT {
     private static final int TRIALS = 400;
 

@@ -17,11 +17,11 @@ import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
-/** Deployments of the example in experiments/systems/jobs, of processes that resist them, and of Java protocols. */
+/** Deployments of the example in experiments/hunts/systems/jobs, of processes that resist them, and of Java protocols. */
 class RollingRestartIT {
     private static final String PYTHON = "/usr/bin/python3";
     private static final String EXAMPLE =
-            Path.of("../experiments/systems/jobs").toAbsolutePath().normalize() + "/";
+            Path.of("../experiments/hunts/systems/jobs").toAbsolutePath().normalize() + "/";
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
     private static final InlineWorkload JOBS = InlineWorkload.of("jobs", """

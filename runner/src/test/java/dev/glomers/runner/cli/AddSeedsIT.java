@@ -151,7 +151,8 @@ final class AddSeedsIT {
         Path node = Files.copy(files.resolve("node.py"), folder.resolve("node.py"));
         Files.setPosixFilePermissions(node, PosixFilePermissions.fromString("rwxr-xr-x"));
         String file = Files.writeString(folder.resolve("mine.yaml"), experiment).toString();
-        // Three repeats show such a change with most seeds, but not with all. results/measurements.md has the rate.
+        // Three repeats show such a change with most seeds, but not with all. results/studies/measurements.md has the
+        // rate.
         glomers("run", file, "--label=before", "--seed=1");
         Files.writeString(node, Files.readString(node).replace("INTERVAL = 0.30", "INTERVAL = 0.26"));
         glomers("run", file, "--label=after", "--seed=1");

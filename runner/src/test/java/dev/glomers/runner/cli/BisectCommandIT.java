@@ -98,6 +98,7 @@ final class BisectCommandIT {
     @Test
     @Tag("short")
     void theCommitIsNamedWithACommandThatShowsTheFailure() throws IOException {
+        needs(Need.VIRTUAL_TIME);
         commits("echo=wrong");
         String before = git("status", "--porcelain", "--ignored") + git("for-each-ref");
 

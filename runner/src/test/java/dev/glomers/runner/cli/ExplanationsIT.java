@@ -231,7 +231,7 @@ class ExplanationsIT {
 
     @Test
     void adaptersWhoseServersNeverStartedAreUnknown() throws IOException {
-        Path adapter = Path.of("../experiments/servers/python").toAbsolutePath();
+        Path adapter = Path.of("../experiments/hunts/servers/python").toAbsolutePath();
         String screen = run(
                 "unique-ids",
                 SERVERS.resolve("adapted.py") + ", " + adapter,

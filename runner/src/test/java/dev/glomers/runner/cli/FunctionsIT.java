@@ -210,7 +210,7 @@ class FunctionsIT {
     void theExamplesHaveTheCurrentLibrary() throws IOException {
         assertEquals(
                 Printed.by("library", "python").out(),
-                Files.readString(Path.of("../experiments/servers/python/glomers.py")));
+                Files.readString(Path.of("../experiments/hunts/servers/python/glomers.py")));
     }
 
     private void writePython() throws IOException {

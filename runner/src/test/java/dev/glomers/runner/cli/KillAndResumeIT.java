@@ -30,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * The runner, killed by SIGKILL at random moments and resumed until its run is done: a first start, and each that goes
  * on after it, is cut off at a moment drawn evenly from the time that an undisturbed run takes.
- * {@code measurements/kill-and-resume} does so 50 times.
  */
 @Timeout(1200)
 @Tag("long")

@@ -1,8 +1,10 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Run;
@@ -12,8 +14,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code glomers run --resume --repeats}. */
@@ -82,8 +82,8 @@ final class MoreRepeatsIT {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
     void aRunGetsNoRepeatsFromANodeWhoseFilesHaveChanged() throws Exception {
+        needs(Need.LINUX);
         Files.writeString(directory.resolve("echo.py"), ECHO);
         Files.writeString(
                 directory.resolve("trial.yaml"),

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @NeedsDocker
 @Timeout(1800)
 final class ComposeTutorialIT {
-    private static final Path SHOP = Command.project().resolve("experiments/systems/shop");
+    private static final Path SHOP = Command.project().resolve("experiments/hunts/systems/shop");
     private static final String TUTORIAL = "docs/application.md";
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```\\w+\n(.*?)^```$");
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("long")
 final class MaelstromVerdictsIT {
     private static final Path CORPUS =
-            Path.of("../measurements/official_verdicts").toAbsolutePath().normalize();
+            Path.of("../measurements/official-verdicts").toAbsolutePath().normalize();
 
     @TempDir
     private Path folder = Path.of("");

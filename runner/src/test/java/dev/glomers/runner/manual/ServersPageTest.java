@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Generates the table of experiments/servers/README.md from the system.json of each server. */
+/** Generates the table of experiments/hunts/servers/README.md from the system.json of each server. */
 final class ServersPageTest {
-    private static final Path SERVERS = Path.of("../experiments/servers");
+    private static final Path SERVERS = Path.of("../experiments/hunts/servers");
 
     @Test
     void thePageListsEverySystemOfTheCorpus() throws IOException {
@@ -31,7 +31,8 @@ final class ServersPageTest {
                     system.required("language").asString()));
         }
         List<String> header = List.of("system", "version", "language");
-        GeneratedSection.check("../experiments/servers/README.md", "servers", GeneratedSection.table(header, rows));
+        GeneratedSection.check(
+                "../experiments/hunts/servers/README.md", "servers", GeneratedSection.table(header, rows));
     }
 
     @Test

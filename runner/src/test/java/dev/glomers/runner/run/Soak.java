@@ -26,11 +26,7 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/**
- * What is left in a process by the cells that it has run, ten runs of very many small ones:
- * {@code Soak FOLDER [CELLS]}. {@code measurements/soak} runs it. Exit code 1 if there is more after the last run than
- * after the first.
- */
+/** Measures what is left in a process by the cells that it has run, in ten runs of many small ones. */
 final class Soak {
     private static final String EXPERIMENT = """
             question: Is anything left behind?
@@ -40,8 +36,6 @@ final class Soak {
               - {name: broadcast, workload: broadcast, repeats: %1$d}
               - {name: echo, workload: echo, node: echo, repeats: %1$d}
             """;
-    /** The most that heap may grow from the end of the first run to that of the last. */
-    private static final double HEAP_GROWTH = 1.10;
 
     private static final int RUNS = 10;
     private static final int SAMPLES = 8;
@@ -94,34 +88,17 @@ final class Soak {
         }
     }
 
-    public static void main(String[] arguments) throws IOException, InterruptedException {
-        int cells = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 10_000;
-        Path folder = Files.createDirectories(Path.of(arguments[0]));
-        long start = System.nanoTime();
-        List<Held> held = run(folder, cells, System.out::println);
-        System.out.printf(Locale.ROOT, "%d cells in %.0f s%n", cells, (System.nanoTime() - start) / 1e9);
-        Held first = held.get(0);
-        Held last = held.get(held.size() - 1);
-        double growth = (double) last.heapBytes() / first.heapBytes();
-        System.out.printf(Locale.ROOT, "heap: %.3f of the first, allowed %.2f%n", growth, HEAP_GROWTH);
-        boolean isFlat = growth <= HEAP_GROWTH && last.files() <= first.files() && last.threads() <= first.threads();
-        System.out.println(isFlat ? "nothing is left behind" : "something is left behind");
-        System.exit(isFlat ? 0 : 1);
-    }
-
     /**
      * Runs the cells, a tenth of them a run, and removes the files of each cell as it ends.
      *
      * @param folder for the archive
      * @return what was held after each run
      */
-    static List<Held> run(Path folder, int cells, Consumer<Held> told) throws InterruptedException {
+    static List<Held> run(Path folder, int cells) throws InterruptedException {
         List<Held> held = new ArrayList<>();
         for (int i = 1; i <= RUNS; i++) {
             run(folder, experiment(cells / RUNS), i);
-            Held now = Held.after(i * (cells / RUNS));
-            held.add(now);
-            told.accept(now);
+            held.add(Held.after(i * (cells / RUNS)));
         }
         return held;
     }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The beginning of what {@code measurements/soak} does at length. */
+/** Tests leave nothing behind in the process that runs them. */
 @Tag("long")
 @Tag("release")
 final class SoakIT {
@@ -32,7 +32,7 @@ final class SoakIT {
     @Test
     @EnabledIf("hasProc")
     void threeHundredCellsLeaveNoFileNoThreadAndNoMemoryBehind() throws InterruptedException {
-        List<Held> held = Soak.run(folder, 300, each -> {});
+        List<Held> held = Soak.run(folder, 300);
 
         assertEquals(10, held.size());
         Held first = held.get(3);

@@ -47,8 +47,7 @@ public interface Hunt {
      * threads of processes, so that a request without a response can be blamed on a deadlock, and not on the options.
      * Real servers under faults cost so much more that they have {@linkplain ServerSwarm their own sequence of tests}.
      *
-     * <p>This follows Groce and others, <em>Swarm Testing</em> (ISSTA 2012). measurements/hunt measures what
-     * each technique contributes.
+     * <p>This follows Groce and others, <em>Swarm Testing</em> (ISSTA 2012).
      */
     final class Swarm implements Hunt {
         private static final int USUAL = 4;

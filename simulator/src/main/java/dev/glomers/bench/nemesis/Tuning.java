@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
  * The weights and probabilities of the search, each with its reason. Only even choices, such as the toss of a coin, are not
  * listed. A weight counts relative to its alternatives, and a row that ends in {@code ONE_IN} happens once in so many times.
  *
- * <p>To measure what a part contributes, override its rows with a system property, as {@code measurements/mutants} does:
+ * <p>To measure what a part contributes, override its rows with a system property, as {@code measurements/measure mutants} does:
  * {@code -Dglomers.search=rotation=0,takeover=12}. The value 0 switches a part off. Plans do not record the property, so it
  * is only for maintainers.
  *

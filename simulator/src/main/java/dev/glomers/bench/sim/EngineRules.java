@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The rules of time and threads that both engines apply, so that a node in virtual time meets what it would meet on the
  * plain Maelstrom. The simulator reads the constants, Maelstrom's patch gets them as {@link #patchOptions}, and the
- * tracer of either engine gets {@link #tracerFlags}. {@code results/measurements.md} has the measurements to which the
+ * tracer of either engine gets {@link #tracerFlags}. {@code results/studies/measurements.md} has the measurements to which the
  * constants are fitted. Stored failures depend on them, so a change needs a new {@link FaultModel}.
  */
 public final class EngineRules {

@@ -289,7 +289,7 @@ rolling-restart:
   text:
     - >-
       A rolling restart stands for a deployment. It exposes bugs in code that runs only at shutdown, such as a handler
-      of `SIGTERM` that drops the jobs in flight. [`experiments/systems/jobs`](../experiments/systems/jobs/jobs.yaml)
+      of `SIGTERM` that drops the jobs in flight. [`experiments/hunts/systems/jobs`](../experiments/hunts/systems/jobs/jobs.yaml)
       has a worker with such a bug.
     - >-
       The nemesis [stops a node as `docker stop` does](experiment-file.md#start-and-stop), starts it again with its

@@ -29,7 +29,7 @@ public final class Timing {
     /** The same for nodes that are processes, measured with three nodes in Python. */
     private static final double DELIVERIES_TO_PROCESSES_PER_SECOND = 1_000;
 
-    /** The same for Maelstrom in virtual time, from the tests in results/measurements.md. */
+    /** The same for Maelstrom in virtual time, from the tests in results/studies/measurements.md. */
     private static final double TRACED_DELIVERIES_PER_SECOND = 2_000;
 
     private static final double VIRTUAL_START_SECONDS = 0.2;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.runner.archive.PlainTempDir;
 import dev.glomers.runner.experiment.ExperimentFiles;
 import dev.glomers.runner.experiment.ExperimentReader;
 import java.io.IOException;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a container mounts and runs for a node. In the tables, {@code @} is the test's directory. */
 final class MaelstromCommandTest {
-    @TempDir
+    @TempDir(factory = PlainTempDir.class)
     private Path folder = Path.of("");
 
     @BeforeEach

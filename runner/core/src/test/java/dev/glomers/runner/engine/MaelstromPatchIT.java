@@ -8,22 +8,24 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultDefinition;
-import dev.glomers.bench.nemesis.FaultTiming;
+import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.session.Session;
 import dev.glomers.bench.sim.EngineRules;
-import dev.glomers.bench.simulation.Simulation;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.picture.Operation;
-import dev.glomers.protocol.Echo;
+import dev.glomers.runner.experiment.ExperimentFiles;
+import dev.glomers.runner.experiment.ExperimentReader;
+import dev.glomers.runner.experiment.ExperimentReader.ReadResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -214,14 +216,17 @@ final class MaelstromPatchIT {
                 (mapv (juxt :time (comp name :f) :value)
                       (regular-ops {:time-limit %s, :nemesis-interval %s, :nemesis (set (map keyword '[%s]))}))
                 """.formatted(seconds, interval, faults);
-        History history = Simulation.of("echo", Echo::new)
-                .timeLimit(Duration.ofSeconds(seconds))
-                .nemesis(faults.split(" ", -1))
-                .nemesisInterval(Duration.ofSeconds(interval))
-                .nemesisTiming(FaultTiming.REGULAR)
-                .seed(1)
-                .run()
-                .history();
+        String experiment = """
+                question: When do the faults come?
+                workload: echo
+                node: echo
+                options: {time-limit: %s, nemesis-interval: %s, nemesis: "%s", nemesis-timing: regular}
+                """.formatted(seconds, interval, faults.replace(' ', ','));
+        ReadResult read =
+                new ExperimentReader(new ExperimentFiles(Path.of("experiments"))).read(Path.of("x.yaml"), experiment);
+        TestPlan plan =
+                ((ReadResult.Accepted) read).experiment().cells().get(0).test(1).plan();
+        History history = Session.run(plan, Optional.empty()).historyOrEmpty();
 
         assertEquals(
                 Operation.ofNemesis(history).stream()

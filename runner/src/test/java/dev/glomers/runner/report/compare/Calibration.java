@@ -21,7 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The program of {@code measurements/calibrate-compare}. Each version runs once with a pool of seeds, and each comparison
+ * The program of {@code measurements/measure calibrate-compare}. Each version runs once with a pool of seeds, and each comparison
  * draws its repeats from that pool, so the comparisons are not independent.
  */
 public final class Calibration {

@@ -1,17 +1,22 @@
 package dev.glomers.bench.process.os;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.needs.Need;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
-@EnabledOnOs(OS.LINUX)
 final class ProcessCpuIT {
+    @BeforeEach
+    void requireLinux() {
+        needs(Need.LINUX);
+    }
+
     private static Duration ofOtherProcesses() {
         return ProcessCpu.ofFinishedWork()
                 .minus(ProcessHandle.current().info().totalCpuDuration().orElseThrow());

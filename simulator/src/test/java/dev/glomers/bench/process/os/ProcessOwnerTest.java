@@ -1,15 +1,15 @@
 package dev.glomers.bench.process.os;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.needs.Need;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /** Whose containers and processes may be swept. */
 final class ProcessOwnerTest {
@@ -38,8 +38,8 @@ final class ProcessOwnerTest {
 
     /** With the clock's time in it, it would be another after the clock was set. */
     @Test
-    @EnabledOnOs(OS.LINUX)
     void anOwnerIsNamedWithoutTheClock() throws IOException {
+        needs(Need.LINUX);
         String stat = Files.readString(Path.of("/proc/self/stat"));
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
         assertEquals(Long.parseLong(fields[19]), START);

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * The one rule that decides whether a metric has changed: the confidence interval of the change must exclude 0, and the
- * change must exceed the threshold. {@code measurements/calibrate-compare} measures how often it is wrong.
+ * change must exceed the threshold. {@code measurements/measure calibrate-compare} measures how often it is wrong.
  *
  * @param threshold the share of the base by which a metric must change to matter; empty for the usual one
  * @param errorRate the probability that an interval misses the true change

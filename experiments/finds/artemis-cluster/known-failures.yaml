@@ -1,4 +1,0 @@
-- experiment: scale-down
-  signature: duplicate-effect (after rolling-restart)
-  why: See results/finds/artemis-scale-down-redistribution.md.
-  since: 2026-12-31
