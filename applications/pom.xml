@@ -74,6 +74,12 @@
           <artifactId>simulator</artifactId>
           <type>test-jar</type>
         </dependency>
+        <dependency>
+          <!-- Tests load scenarios, whose first line has flags. -->
+          <groupId>info.picocli</groupId>
+          <artifactId>picocli</artifactId>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
     </profile>
   </profiles>

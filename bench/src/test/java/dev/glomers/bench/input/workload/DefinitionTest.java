@@ -284,7 +284,8 @@ final class DefinitionTest {
 
     @Test
     void aFileIsFoundFromTheHomeFolder() throws IOException {
-        Path file = Files.writeString(folder.resolve("ours.yaml"), WordTable.text(WorkloadLoader.class, "lock.yaml"));
+        Path file =
+                Files.writeString(folder.resolve("ours.yaml"), WordTable.text(WorkloadFileReader.class, "lock.yaml"));
         Path home = Path.of(ShellWords.withHome("~/")).toRealPath();
         // After an equals sign, the shell leaves this as it is.
         String flag = "~/" + home.relativize(file.toRealPath());

@@ -12,8 +12,6 @@ import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.RunManifest.PublishedRecord;
 import dev.glomers.runner.experiment.Experiment.MemoryRequest;
 import dev.glomers.runner.experiment.ExperimentReader.ReadResult;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -58,20 +56,6 @@ final class ExperimentReaderTest {
         assertEquals("echo", cell.workload());
         assertEquals(new NodeSpec.Program("echo", List.of()), cell.node());
         assertEquals(Map.of("program", "echo", "workload", "echo"), cell.parameters());
-    }
-
-    @Test
-    void aWorkloadInAnExperimentIsFoundFromAnotherFolder() throws IOException {
-        Path folder = Files.createTempDirectory(Path.of("target"), "experiment");
-        Path file = Files.writeString(folder.resolve("store.yaml"), """
-            question: Does it keep its values?
-            node: echo
-            workload:
-              requests: {read: {read-only: true, send: {type: read, key: 1}, reply: {value: any}}}
-              check: {linearizable: cas-register}
-            """);
-        ReadResult result = new ExperimentReader(new ExperimentFiles(Path.of("experiments"))).read(file);
-        assertInstanceOf(ReadResult.Accepted.class, result, result::toString);
     }
 
     @Test

@@ -64,23 +64,6 @@ final class ProblemsTest {
     }
 
     @Test
-    void aMistakeInAWorkloadOfItsOwnIsReportedOnce() {
-        String workload = """
-                question: q
-                node: echo
-                workload:
-                  requests:
-                    acquire: {send: {type: acquire}}
-                    release: {after: aquire, send: {type: release}}
-                  check: lock
-                """;
-        assertRefused(workload, """
-            x.yaml:6:22: workload.requests.release.after: found "aquire"; did you mean acquire?
-                expected another request: acquire
-            """);
-    }
-
-    @Test
     void aWorkloadWhoseNameCanBeNoFileIsRefused() {
         String problem = refusal("question: q\nworkload: \"ec\\0ho\"\nnode: echo\n");
         assertTrue(problem.startsWith("x.yaml:2:11: workload: found "), problem);

@@ -5,7 +5,6 @@ import dev.glomers.bench.input.StoredSecrets;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.os.DryRun;
 import dev.glomers.bench.session.output.StoreDetail;
-import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunManifest;
@@ -31,17 +30,12 @@ import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.FurtherRepeats;
-import dev.glomers.runner.experiment.Mebibytes;
 import dev.glomers.runner.experiment.NodeInGit;
-import dev.glomers.runner.experiment.NodeSetup;
-import dev.glomers.runner.experiment.NodeSpec;
-import dev.glomers.runner.experiment.OwnNodes;
 import dev.glomers.runner.report.ArchiveReport;
 import dev.glomers.runner.report.Reports;
 import dev.glomers.runner.report.compare.MoreSeeds;
 import dev.glomers.runner.run.CellTask;
 import dev.glomers.runner.run.ChallengeRaces;
-import dev.glomers.runner.run.CpuShare;
 import dev.glomers.runner.run.ExperimentRun;
 import dev.glomers.runner.run.LastResults;
 import dev.glomers.runner.run.NodeBuilds;
@@ -62,7 +56,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -246,10 +239,41 @@ public final class RunCommand extends ArchiveCommand {
     }
 
     private ExitCode planAndRun() {
+        RunOptions options = checkedOptions();
+        OverrideFlags overrides = OverrideFlags.of(spec(), isQuick);
+        Experiment written = readExperiment(options);
+        ChosenNodes nodes = node.choose(written, selection, NodeDirectory.printer(terminal()));
+        if (revision != null && RevisionRange.isRange(revision)) {
+            return runEachRevision(revision, written, nodes);
+        }
+        Experiment tests = faults.applyTo(picked(nodes.own().experiment(), overrides), archive, spec());
+        if (tests.cells().isEmpty()) {
+            return withoutTests(
+                    nodes, "Nothing failed when these tests last ran with this node. Without --failed, all run.");
+        }
+        try (EngineChoice.Chosen chosen = chooseEngine(tests)) {
+            if (chosen.supported().cells().isEmpty()) {
+                return withoutTests(nodes, "Nothing to run on " + chosen.describe());
+            }
+            RunPlan plan = plan(tests, nodes, chosen, options, overrides);
+            if (plan.cells().isEmpty()) {
+                return withoutTests(
+                        nodes, "Nothing to run" + plan.part().note() + ": there are fewer tests than shards.");
+            }
+            announce(plan);
+            return isDryRun ? ExitCode.MET : runAndReport(plan);
+        }
+    }
+
+    private RunOptions checkedOptions() {
         RunOptions options = flags.options().reusing(fresh.in(archive.open()));
         UserError.require(
                 !fresh.isGiven() || !resume.isGiven(), "--fresh", "--resume beside it", "one of them, or none");
-        OverrideFlags overrides = OverrideFlags.of(spec(), isQuick);
+        return options;
+    }
+
+    /** Also lets the user's directories be built, since finding their programs needs that. */
+    private Experiment readExperiment(RunOptions options) {
         ci.check();
         if (revision == null && !isDryRun) {
             NodeBuilds builds = newBuilds(this::continueAfterFailedBuild);
@@ -257,73 +281,80 @@ public final class RunCommand extends ArchiveCommand {
             node.buildWith(builds);
         }
 
-        Experiment read =
-                extension.isGiven() ? extension.experiment(node.isGiven()) : experimentArgument.read(this, node);
-        ChosenNodes nodes = node.choose(read, selection, NodeDirectory.printer(terminal()));
-        OwnNodes own = nodes.own();
-        ExitCode withoutTests = nodes.fates().failure().isPresent() ? ExitCode.MISSED : ExitCode.MET;
-        if (revision != null && RevisionRange.isRange(revision)) {
-            return new RevisionRange(
-                            this, revision, inGit(selected(own.experiment()).get(0)))
-                    .run(read.name(), archive.folder());
-        }
-        Experiment experiment = faults.applyTo(picked(own.experiment(), overrides), archive, spec());
-        if (experiment.cells().isEmpty()) {
-            terminal().text("Nothing failed when these tests last ran with this node. Without --failed, all run.");
-            return withoutTests;
-        }
+        return extension.isGiven() ? extension.experiment(node.isGiven()) : experimentArgument.read(this, node);
+    }
+
+    private ExitCode runEachRevision(String range, Experiment written, ChosenNodes nodes) {
+        NodeInGit repository = inGit(selected(nodes.own().experiment()).get(0));
+        return new RevisionRange(this, range, repository).run(written.name(), archive.folder());
+    }
+
+    /** A program that does not build fails the run even then. */
+    private ExitCode withoutTests(ChosenNodes nodes, String why) {
+        terminal().text(why);
+        return nodes.fates().failure().isPresent() ? ExitCode.MISSED : ExitCode.MET;
+    }
+
+    private EngineChoice.Chosen chooseEngine(Experiment tests) {
         if (!isDryRun) {
-            ImageBuildCommand.offerMissing(engineChoice, experiment.cells(), terminal());
+            ImageBuildCommand.offerMissing(engineChoice, tests.cells(), terminal());
         }
-        try (EngineChoice.Chosen chosen =
-                engineChoice.choose(experiment, archive.folder(), StoreDetail.FEW_IF_VALID, skipsUnsupported)) {
-            chosen.supported().skipped().ifPresent(terminal()::text);
-            if (chosen.supported().cells().isEmpty()) {
-                terminal().text("Nothing to run on " + chosen.describe());
-                return withoutTests;
+        EngineChoice.Chosen chosen =
+                engineChoice.choose(tests, archive.folder(), StoreDetail.FEW_IF_VALID, skipsUnsupported);
+        chosen.supported().skipped().ifPresent(terminal()::text);
+        return chosen;
+    }
+
+    private RunPlan plan(
+            Experiment tests,
+            ChosenNodes nodes,
+            EngineChoice.Chosen chosen,
+            RunOptions options,
+            OverrideFlags overrides) {
+        Experiment experiment =
+                new IdleInput(this, nodes.own().experiment().cells(), overrides.options()).namedIn(tests, chosen);
+        ShardOption.Part part = shards.of(experiment.cells(), chosen.engine());
+        if (options.runsTwice()) {
+            requireVirtualTime(part.cells(), chosen.engine());
+        }
+        RunOptions ofRun = options.withRaceTests(ChallengeRaces.chooseCells(experiment, chosen.engine()))
+                .withFailFast(options.isFailFast() && !extension.isGiven());
+        return new RunPlan(experiment, nodes, chosen, part, ofRun);
+    }
+
+    /** Says what will run where, and what may go wrong on this machine. */
+    private void announce(RunPlan plan) {
+        Optional<String> leftOut = plan.nodes().own().leftOut(selection::picks);
+        List<String> missing = engineChoice.missingLanguages(plan.chosen(), plan.cells());
+        if (isDryRun) {
+            new DryRunScreen(terminal(), plan, seed, archive.folder()).print(leftOut);
+            missing.forEach(err()::println);
+            return;
+        }
+        if (verbose.isOn()) {
+            terminal().title(plan.experiment().question());
+        }
+        terminal().text(plan.part().describe(plan.chosen()));
+        faults.describe(plan.cells()).ifPresent(terminal()::text);
+        MachineChecks.warn(plan.engine(), plan.cells(), archive.folder(), terminal());
+        leftOut.ifPresent(terminal()::text);
+        engineChoice.warning(plan.chosen()).ifPresent(this::printAside);
+        missing.forEach(this::printAside);
+    }
+
+    private ExitCode runAndReport(RunPlan plan) {
+        Experiment experiment = plan.experiment();
+        NewRun planned = new NewRun(
+                experiment.only(plan.cells()), plan.part().shard(), plan.chosen(), seed, label, ProcessArguments.get());
+        RunManifest manifest = faults.recordedIn(planned.manifest(archive.open()));
+        try (NodeBuilds builds = new NodeBuilds(testsDirectory(), this::announceBuild)) {
+            Continuation.Opened opened = open(planned, manifest, plan.options(), builds);
+            plan.nodes().archiveIn(opened.writer());
+            if (!extension.isGiven()) {
+                StoredSecrets.rawCopy(experiment.source(), experiment.file())
+                        .ifPresent(opened.writer()::writeRawExperiment);
             }
-            experiment = new IdleInput(this, own.experiment().cells(), overrides.options()).namedIn(experiment, chosen);
-            ShardOption.Part part = shards.of(experiment.cells(), chosen.engine());
-            List<Cell> cells = part.cells();
-            if (cells.isEmpty()) {
-                terminal().println("Nothing to run" + part.note() + ": there are fewer tests than shards.");
-                return withoutTests;
-            }
-            if (options.runsTwice()) {
-                requireVirtualTime(cells, chosen.engine());
-            }
-            Optional<String> leftOut = own.leftOut(selection::picks);
-            List<String> missing = engineChoice.missingLanguages(chosen, cells);
-            Set<String> raceTested = ChallengeRaces.chooseCells(experiment, chosen.engine());
-            if (isDryRun) {
-                printPlan(part, chosen, leftOut, options.jobs());
-                printRaceSearches(cells, options.withRaceTests(raceTested));
-                missing.forEach(err()::println);
-                return ExitCode.MET;
-            }
-            if (verbose.isOn()) {
-                terminal().title(experiment.question());
-            }
-            terminal().text(part.describe(chosen));
-            faults.describe(cells).ifPresent(terminal()::text);
-            MachineChecks.warn(chosen.engine(), cells, archive.folder(), terminal());
-            leftOut.ifPresent(terminal()::text);
-            engineChoice.warning(chosen).ifPresent(this::printAside);
-            missing.forEach(this::printAside);
-            NewRun planned =
-                    new NewRun(experiment.only(cells), part.shard(), chosen, seed, label, ProcessArguments.get());
-            RunManifest manifest = faults.recordedIn(planned.manifest(archive.open()));
-            RunOptions ofRun =
-                    options.withRaceTests(raceTested).withFailFast(options.isFailFast() && !extension.isGiven());
-            try (NodeBuilds builds = new NodeBuilds(testsDirectory(), this::announceBuild)) {
-                Continuation.Opened opened = open(planned, manifest, ofRun, builds);
-                nodes.archiveIn(opened.writer());
-                if (!extension.isGiven()) {
-                    StoredSecrets.rawCopy(experiment.source(), experiment.file())
-                            .ifPresent(opened.writer()::writeRawExperiment);
-                }
-                return shards.exitCode(run(opened.cells(), chosen.engine(), opened.writer(), ofRun));
-            }
+            return shards.exitCode(run(opened.cells(), plan.engine(), opened.writer(), plan.options()));
         }
     }
 
@@ -415,65 +446,6 @@ public final class RunCommand extends ArchiveCommand {
         NodeInGit its = inGit(cell);
         return its.at(
                 name, Revisions.commit("--revision", extension.commitOf(its).orElse(name), its));
-    }
-
-    private void printPlan(
-            ShardOption.Part part, EngineChoice.Chosen chosen, Optional<String> leftOut, OptionalInt jobs) {
-        Terminal terminal = terminal();
-        Engine engine = chosen.engine();
-        List<Cell> cells = part.cells();
-        cells.forEach(cell -> print(cell, engine));
-        terminal.println();
-        terminal.text(part.describe(chosen));
-        leftOut.ifPresent(terminal::text);
-        for (NodeSetup node : NodeSetup.toBuild(cells)) {
-            terminal.println(Terminal.printable("Before them, " + node.node() + " is built: "
-                    + node.build().orElseThrow().describe() + " (in " + node.folder() + ")"));
-        }
-        engine.memory()
-                .ifPresent(limits -> terminal.println("Of the " + Mebibytes.show(limits.machine()) + " of memory, "
-                        + MachineChecks.share(limits) + "."));
-        List<Cell> real =
-                cells.stream().filter(cell -> !CellTask.isVirtual(cell, engine)).toList();
-        if (jobs.isPresent()) {
-            int count = jobs.getAsInt();
-            terminal.println("With --jobs, " + (count == 1 ? "one test runs" : count + " tests run") + " at a time.");
-        } else if (engine.isTraced()) {
-            terminal.println("In virtual time, each core runs one test at a time.");
-        } else if (real.size() > 1) {
-            terminal.println(CpuShare.describe(real, engine.cores(), engine.memory()));
-        }
-        terminal.println("About " + Timing.show(Timing.estimate(cells, engine, jobs)) + " in all.");
-        MachineChecks.warn(engine, cells, archive.folder(), terminal);
-    }
-
-    private void printRaceSearches(List<Cell> cells, RunOptions options) {
-        long count = cells.stream()
-                .map(Cell::id)
-                .filter(options.raceTested()::contains)
-                .count();
-        if (count > 0) {
-            String time = options.races()
-                    .budget()
-                    .map(budget -> "up to " + Timing.show(budget))
-                    .orElse("about as long as its test, or a few seconds");
-            terminal()
-                    .text("If your node has threads, a search for races follows " + Plural.of(count, "test")
-                            + ". Each search takes " + time + ". --race-budget 0 skips them.");
-        }
-    }
-
-    private void print(Cell cell, Engine engine) {
-        Terminal terminal = terminal();
-        String id = terminal.styled(Terminal.printable(cell.planned().readableId()), Terminal.Style.BOLD) + "  ";
-        if (cell.node() instanceof NodeSpec.Missing missing) {
-            terminal.println(id + missing.status().label());
-            terminal.println("    " + Terminal.printable(missing.why()));
-        } else {
-            terminal.println(id + "about " + Timing.show(Timing.estimate(cell, engine)));
-            terminal.println("    " + (engine.isBench() ? "bench " : "maelstrom ")
-                    + Terminal.command(engine.argv(CellTask.of(cell, seed))));
-        }
     }
 
     private ExitCode run(List<Cell> cells, Engine engine, RunWriter writer, RunOptions options) {

@@ -45,7 +45,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** The published schema is that of the records, and fits the plans in stores and the example in the manual. */
 final class PlanSchemaTest {
     private static final Path PUBLISHED = Path.of(
-            "../../simulator/src/main/resources/dev/glomers/bench/input/plan-" + SavedPlan.SCHEMA + ".schema.json");
+            "../simulator/src/main/resources/dev/glomers/bench/input/plan-" + SavedPlan.SCHEMA + ".schema.json");
 
     private static String generated() {
         ObjectNode schema = Json.object()
@@ -118,7 +118,7 @@ final class PlanSchemaTest {
     @Test
     void theDocumentsExampleCanBeLoadedAndIsStoredInTheSameFormat(@TempDir(factory = PlainTempDir.class) Path directory)
             throws IOException {
-        String example = Files.readString(Path.of("../../docs/examples/plan.json"));
+        String example = Files.readString(Path.of("../docs/examples/plan.json"));
         assertEquals(List.of(), errors(example));
         Files.writeString(directory.resolve("example.json"), example);
         Files.writeString(directory.resolve("shop.yaml"), """

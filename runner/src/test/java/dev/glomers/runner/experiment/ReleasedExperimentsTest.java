@@ -23,8 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The paths that experiments and their files had in any release still lead to them. */
 class ReleasedExperimentsTest {
-    private static final Path PROJECT = Path.of("../..").toAbsolutePath().normalize();
-    private static final Path SERVERS = PROJECT.resolve("experiments/servers");
+    private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
+    private static final Path FORMER_SERVERS = PROJECT.resolve("experiments/servers");
+    private static final Path SERVERS = PROJECT.resolve("experiments/hunts/servers");
     private static final Path REDIS = SERVERS.resolve("redis/sentinel/redis_sentinel.py");
     private static final ExperimentFiles FILES = new ExperimentFiles(PROJECT.resolve("experiments"));
 
@@ -57,7 +58,7 @@ class ReleasedExperimentsTest {
 
     @Test
     void theTextThatARunHasRecordedFindsItsFiles() {
-        ReadResult result = new ExperimentReader(FILES).read(SERVERS.resolve("lost-writes.yaml"), """
+        ReadResult result = new ExperimentReader(FILES).read(FORMER_SERVERS.resolve("lost-writes.yaml"), """
                 question: Which writes are lost?
                 workload: ./acknowledged.yaml
                 scenario: redis-cut-off.txt
@@ -73,12 +74,28 @@ class ReleasedExperimentsTest {
         Launch.AsProcess launch = MovedExamples.current(new Launch.AsProcess(
                 Path.of("/usr/bin/python3"),
                 List.of("../redis.py", "--wait"),
-                Optional.of(SERVERS.resolve("redis")),
+                Optional.of(FORMER_SERVERS.resolve("redis")),
                 new TreeMap<>(Map.of("PYTHONPATH", "..")),
                 PROJECT));
 
         assertEquals(List.of(REDIS.toString(), "--wait"), launch.arguments());
         assertEquals(Map.of("PYTHONPATH", SERVERS.resolve("python").toString()), launch.environment());
+    }
+
+    @Test
+    void eachExperimentForHuntsIsFoundWhereItWasUpToVersion17() throws IOException {
+        Path hunts = PROJECT.resolve("experiments/hunts");
+        try (Stream<Path> files = Files.walk(hunts, 4)) {
+            List<Path> experiments =
+                    files.filter(file -> file.toString().endsWith(".yaml")).toList();
+            assertTrue(experiments.size() > 100);
+            for (Path file : experiments) {
+                assertEquals(
+                        Optional.of(file),
+                        FILES.find("experiments/" + hunts.relativize(file), PROJECT)
+                                .map(ExperimentFiles.Found::file));
+            }
+        }
     }
 
     @Test
