@@ -103,7 +103,8 @@
     <!-- For the JVMs of tests. Most code in them runs only a few times, so the optimizing compiler and its profiling cost more time
          than they save. Only Linux knows the option for large pages. .mvn/jvm.config gives Maven similar options. It selects the
          serial collector with NeverActAsServerClassMachine, which does not conflict with a collector in MAVEN_OPTS. It turns off
-         PrintWarnings, since JDK 26 calls that option deprecated. -->
+         PrintWarnings, since JDK 26 calls that option deprecated, and allows the use of Unsafe and of final fields for which
+         newer JDKs would warn about Maven's own libraries. -->
     <tests.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=128m -XX:+UseTransparentHugePages -Xlog:pagesize=off</tests.jvm>
     <!-- Java takes the encoding of file names from the locale. Tests get one with UTF-8, as node/bin/launch gives it to Glomers. -->
     <tests.locale>C.UTF-8</tests.locale>

@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Generates the JSON Schema of a record of the bench. The descriptions are the records' own comments. */
 final class RecordSchema {
-    private static final Path SOURCES = Path.of("../../simulator/src/main/java");
+    private static final Path SOURCES = Path.of("../simulator/src/main/java");
 
     private RecordSchema() {}
 
