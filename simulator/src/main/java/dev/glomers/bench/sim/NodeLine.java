@@ -141,10 +141,6 @@ public final class NodeLine {
     }
 
     private static @Nullable JsonNode parse(byte[] line, Consumer<String> trailingText) throws NodeMistake {
-        JsonNode plain = line.length < LONG_BYTES ? PlainJsonReader.read(line) : null;
-        if (plain != null) {
-            return plain;
-        }
         if (isShortAscii(line)) {
             try {
                 return Json.read(line);

@@ -110,7 +110,7 @@ public final class Packet {
      */
     static Packet withJson(Message message) {
         Packet packet = new Packet(message);
-        packet.json = PlainJsonWriter.encode(message);
+        packet.json = Json.encode(message);
         return packet;
     }
 
@@ -125,7 +125,7 @@ public final class Packet {
     /** The message as {@link Json#encode} writes it. */
     public byte[] json() {
         if (json == null) {
-            json = PlainJsonWriter.encode(Objects.requireNonNull(message, "the message was handed over"));
+            json = Json.encode(Objects.requireNonNull(message, "the message was handed over"));
         }
         return json;
     }
