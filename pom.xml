@@ -10,7 +10,7 @@
   <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Glomers</name>
-  <description>Finds bugs in distributed systems by deterministic simulation testing, and runs experiments on Maelstrom.</description>
+  <description>Runs experiments on solutions to the Gossip Glomers challenges, on Maelstrom or on its own simulator.</description>
   <!-- Maven Central requires the address of the sources. Replace OWNER by the account that publishes them, as in docs/ci.md. -->
   <url>https://github.com/OWNER/glomers</url>
   <inceptionYear>2026</inceptionYear>

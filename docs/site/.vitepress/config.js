@@ -78,7 +78,7 @@ function sidebar(directory) {
 
 export default {
   title: 'Glomers',
-  description: 'Finds bugs in distributed systems by deterministic simulation testing.',
+  description: 'Runs experiments on solutions to the Gossip Glomers challenges.',
   lang: 'en',
   head: [['link', { rel: 'icon', href: `data:image/svg+xml,${encodeURIComponent(icon)}` }]],
   base,

@@ -17,7 +17,7 @@
 $unsafe{Chart.shapes()}
 <section class="answer">
 <h1>${page.title().isEmpty() ? "No runs yet" : page.title()}</h1>
-<p class="about">Glomers tests distributed systems under faults, on Maelstrom or its simulator. These are the results of each experiment.</p>
+<p class="about">Glomers runs experiments on solutions to the Gossip Glomers challenges. These are the results of each experiment.</p>
 @if(page.title().isEmpty())
 <p>glomers run EXPERIMENT makes one.</p>
 @endif

@@ -42,7 +42,7 @@ public final class Bench {
     public static final int CRASHED = ExitCodes.CRASHED;
 
     private static final String DESCRIPTION = """
-            Glomers finds bugs in distributed systems by deterministic simulation testing, and `bench` is its
+            Glomers runs experiments on solutions to the Gossip Glomers challenges, and `bench` is its
             simulator as a stand-in for `maelstrom`. The command has the flags, the output and the exit codes of
             `maelstrom test`, for scripts that were written for Maelstrom. For anything else, use `glomers`.
 

@@ -32,9 +32,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(
         name = "glomers",
         description = """
-                Glomers finds bugs in distributed systems by deterministic simulation testing. It runs your programs
-                on a simulated network and in virtual time, injects faults, and checks the responses that clients
-                received. A failure can be replayed.
+                Glomers runs experiments on solutions to the Gossip Glomers challenges, on Maelstrom or on its own
+                simulator, and keeps the results as CSV files and reports. The simulator also tests unmodified servers.
 
                 An experiment is a YAML file that describes a matrix of tests, and each combination of its parameters
                 is a configuration. A run tests each of them, and keeps the results in the archive. A hunt tests them with

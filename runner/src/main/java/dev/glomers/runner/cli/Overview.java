@@ -166,7 +166,7 @@ final class Overview {
         return """
                 Usage: glomers COMMAND [OPTIONS]
 
-                Glomers tests distributed systems, on Maelstrom or on its own simulator.
+                Glomers runs experiments on solutions to the Gossip Glomers challenges.
 
                 %s
                 %s
