@@ -58,6 +58,27 @@ record FirstExperiment(Path directory) {
                         .collect(Collectors.joining(", ", "{", "}"));
     }
 
+    /** @param node a command line, or the path of a program or a project */
+    String ofChallenges(List<String> challenges, List<String> node) {
+        boolean isPath = node.size() == 1 && Files.exists(Path.of(node.get(0)));
+        return """
+                # The challenge supplies the workload, the options and the limits.
+                challenge: %s
+                # To compare solutions, write nodes: {first: ./first, second: ./second} in place of the next line.
+                node: %s
+                # To vary the challenge, remove the # from the next lines.
+                # matrix: {node-count: [3, 5], latency: [10ms, 100ms]}
+                # repeats: 3
+                """.formatted(
+                        challenges.size() == 1 ? challenges.get(0) : "[" + String.join(", ", challenges) + "]",
+                        isPath ? scalar(explicit(relative(Path.of(node.get(0))))) : "{command: " + command(node) + "}");
+    }
+
+    /** A relative path that cannot be taken for the name of a program. */
+    private static String explicit(String path) {
+        return path.equals("..") || path.startsWith("../") ? path : "./" + path;
+    }
+
     String ofNode(List<String> command, String workload) {
         return """
                 question: Does the node pass its workload?
@@ -135,7 +156,7 @@ record FirstExperiment(Path directory) {
                 located.add(word);
             } else {
                 String path = relative(Path.of(word));
-                located.add(isProgram && !path.startsWith("../") ? "./" + path : path);
+                located.add(isProgram ? explicit(path) : path);
             }
         }
         return list(located);

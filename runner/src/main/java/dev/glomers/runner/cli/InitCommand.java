@@ -24,8 +24,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -33,7 +35,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "init", description = """
-        Write a first experiment for a Compose file, a service or a node.
+        Write a first experiment for a challenge, a node or a service.
+
+        With a challenge such as 3e, the experiment has its workload, options and limits, and tests your --node or else the
+        project in this directory.
 
         Without an argument, the experiment is for the Compose files that `docker compose` takes in this directory. It
         leaves out the services that cannot be simulated, and says which.
@@ -42,6 +47,7 @@ import picocli.CommandLine.Parameters;
         a workload of those that work. If you must first add a login, run the command again afterwards. Only --replace
         changes an experiment that already has requests of its own.
         """, footer = """
+        glomers init 3e --node ./my-node
         glomers init
         glomers init compose.yaml
         glomers init --openapi docs/api.yaml --resource orders
@@ -51,16 +57,18 @@ import picocli.CommandLine.Parameters;
         """)
 final class InitCommand extends GlomersCommand {
     private static final int MAX_PORT = 65_535;
+    private static final Pattern CHALLENGE = Pattern.compile("[0-9][A-Za-z]?");
     static final int DEFAULT_PORT = 8080;
 
     @Parameters(
             paramLabel = "FILE",
             arity = "0..*",
-            description = "Test the services of these Compose files, or of this directory. Another name is that of the"
-                    + " experiment to write. Default: experiment.yaml.")
+            description = "Test the services of these Compose files, or of this directory, or a challenge such as 3e."
+                    + " Another name is that of the experiment to write. Default: experiment.yaml.")
     private List<Path> paths = new ArrayList<>();
 
     private Path file = ExperimentArgument.FIRST_EXPERIMENT;
+    private final List<String> challenges = new ArrayList<>();
 
     @Option(
             names = "--compose",
@@ -127,7 +135,7 @@ final class InitCommand extends GlomersCommand {
         ApiSource source = new ApiSource(Optional.ofNullable(openapi), recordings);
         FirstWorkload firstWorkload =
                 new FirstWorkload(file, new WorkloadGeneration.Choices(source, resources, isVerbose), out());
-        boolean mayGenerate = node == null && (!ApiSource.NONE.equals(openapi) || !recordings.isEmpty());
+        boolean mayGenerate = !isForNode() && (!ApiSource.NONE.equals(openapi) || !recordings.isEmpty());
         if (mayGenerate
                 && firstWorkload
                         .experiment()
@@ -146,7 +154,10 @@ final class InitCommand extends GlomersCommand {
         FirstExperiment experiment =
                 new FirstExperiment(file.toAbsolutePath().normalize().resolveSibling(""));
         List<Problem> problems;
-        if (node != null) {
+        if (!challenges.isEmpty()) {
+            write(experiment.ofChallenges(challenges, node == null ? List.of(".") : words("--node", node)));
+            problems = problemsOfFile();
+        } else if (node != null) {
             write(experiment.ofNode(words("--node", node), Objects.requireNonNullElse(workload, "echo")));
             problems = problemsOfFile();
         } else if (service != null) {
@@ -169,11 +180,19 @@ final class InitCommand extends GlomersCommand {
         return ExitCode.MET;
     }
 
-    /** Tells the Compose files among the arguments from the file to write. */
+    private boolean isForNode() {
+        return node != null || !challenges.isEmpty();
+    }
+
+    /** Tells the challenges and the Compose files among the arguments from the file to write. */
     private void sortPaths() {
         List<Path> others = new ArrayList<>();
         for (Path path : paths) {
-            if (Files.isDirectory(path)) {
+            // Solvers name their directories after the challenges.
+            if (CHALLENGE.matcher(path.toString()).matches()
+                    && DefaultFiles.in(path).isEmpty()) {
+                challenges.add(path.toString().toLowerCase(Locale.ROOT));
+            } else if (Files.isDirectory(path)) {
                 composeFiles.addAll(defaultComposeFiles(path));
             } else if (node == null && service == null && isComposeFile(path)) {
                 composeFiles.add(path);
@@ -218,19 +237,27 @@ final class InitCommand extends GlomersCommand {
     }
 
     private void checkOptions() {
-        if ((composeFiles.isEmpty() ? 0 : 1) + (service == null ? 0 : 1) + (node == null ? 0 : 1) > 1) {
-            throw new UserError("glomers init: found several of --compose, --service and --node; expected one");
+        if ((composeFiles.isEmpty() ? 0 : 1) + (service == null ? 0 : 1) + (isForNode() ? 1 : 0) > 1) {
+            throw new UserError(
+                    "glomers init: found several of --compose, --service and --node or a challenge; expected one");
         }
         UserError.require(port == null || port >= 1 && port <= MAX_PORT, "--port", port, "1 to " + MAX_PORT);
-        UserError.require(port == null || node == null, "--port", port, "no port beside --node");
-        UserError.require(node == null || resources.isEmpty(), "--node", node, "no --resource beside it");
+        UserError.require(port == null || !isForNode(), "--port", port, "no port beside --node or a challenge");
+        resources.forEach(
+                each -> UserError.require(!isForNode(), "--resource", each, "no --node or challenge beside it"));
         for (Path each : recordings) {
-            UserError.require(node == null, "--har", each, "no --node beside it");
+            UserError.require(!isForNode(), "--har", each, "no --node or challenge beside it");
             UserError.require(
                     Files.isRegularFile(each) || Files.isDirectory(each), "--har", "no file " + each, "a HAR file");
         }
+        UserError.require(
+                workload == null || challenges.isEmpty(), "--workload", workload, "no workload beside a challenge");
         UserError.require(workload == null || node != null, "--workload", workload, "a workload only beside --node");
-        UserError.require(file.toString().matches(".*\\.ya?ml"), "FILE", file, "a name that ends with .yaml");
+        UserError.require(
+                file.toString().matches(".*\\.ya?ml"),
+                "FILE",
+                file,
+                "a name that ends with .yaml, or a challenge such as 3e");
         composeFiles.forEach(
                 each -> UserError.require(Files.isRegularFile(each), "FILE", "no file " + each, "a Compose file"));
     }
@@ -244,9 +271,10 @@ final class InitCommand extends GlomersCommand {
     private static List<Path> defaultComposeFiles(Path directory) {
         List<Path> files = DefaultFiles.in(directory);
         if (files.isEmpty()) {
-            throw new UserError("glomers init: found no compose.yaml in "
-                    + (directory.toString().isEmpty() ? "this directory" : directory)
-                    + "; name what to test with --compose FILE, --service COMMAND or --node COMMAND");
+            throw new UserError(
+                    "glomers init: found no compose.yaml in "
+                            + (directory.toString().isEmpty() ? "this directory" : directory)
+                            + "; name what to test with a challenge such as 3e, --compose FILE, --service COMMAND or --node COMMAND");
         }
         return files;
     }
@@ -258,10 +286,13 @@ final class InitCommand extends GlomersCommand {
         try {
             Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
         } catch (FileAlreadyExistsException e) {
+            String useOfExisting = isForNode()
+                    ? "run it with glomers run " + ShellWords.quoted(file)
+                    : "test it with glomers hunt " + ShellWords.quoted(file)
+                            + ", generate its requests again with --replace";
             throw new UserError(syntaxErrors()
-                    .orElse("glomers init: found " + file + ", which exists already; test it with glomers hunt "
-                            + ShellWords.quoted(file) + ", generate its requests again with --replace,"
-                            + " or name another file, as in glomers init second.yaml"));
+                    .orElse("glomers init: found " + file + ", which exists already; " + useOfExisting
+                            + ", or name another file, as in glomers init second.yaml"));
         } catch (IOException e) {
             throw new UncheckedIOException("Failed to write " + file + ": " + e.getMessage(), e);
         }

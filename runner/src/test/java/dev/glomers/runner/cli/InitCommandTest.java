@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.runner.experiment.MetricNames;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +36,43 @@ final class InitCommandTest {
 
         assertEquals(2, glomers("init", file.toString(), kind, "sh", "--openapi=none"));
         assertEquals(text, Files.readString(file));
+    }
+
+    @Test
+    void aChallengeBecomesAnExperimentWhoseCommentsMakeAMatrix(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("first.yaml");
+        Path node = Files.writeString(directory.resolve("my node"), "#!/bin/sh\ncat\n");
+        assertTrue(node.toFile().setExecutable(true));
+        assertEquals(0, glomers("init", "3E", file.toString(), "--node", "'" + node + "'"), output::toString);
+        String text = Files.readString(file);
+        assertTrue(text.contains("challenge: 3e\n") && text.contains("node: \"./my node\"\n"), text);
+        assertEquals(2, glomers("init", "3e", file.toString()));
+        assertTrue(output.toString().contains("exists already; run it"), output::toString);
+
+        Files.writeString(file, text.replaceAll("(?m)^# (matrix|repeats):", "$1:"));
+        assertEquals(
+                0, glomers("run", file.toString(), "--dry-run", "--results", directory + "/results"), output::toString);
+        assertTrue(output.toString().contains("12 tests"), output::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --only 3b --node-count 3,5          | matrix: {node-count: [3, 5]}
+            --node /bin/cat --node /bin/sh      | glomers init 3e
+            --node 3=/bin/cat --node 3=/bin/sh  | glomers init 3e
+            --only 3C                           | did you mean 3c?
+            """)
+    void aRefusedFlagOfASolverShowsTheWay(String flags, String advice, @TempDir Path directory) {
+        List<String> command = new ArrayList<>(List.of("run", "gossip-glomers", "--results", directory.toString()));
+        command.addAll(List.of(flags.split(" ")));
+
+        assertEquals(2, glomers(command.toArray(String[]::new)), output::toString);
+        assertTrue(output.toString().replaceAll("\\s+", " ").contains(advice), output::toString);
+    }
+
+    @Test
+    void theHeadingOfAColumnLeadsToItsMetric() {
+        assertEquals("did you mean msgs-per-op?", MetricNames.hint("msgs/op"));
     }
 
     @Test

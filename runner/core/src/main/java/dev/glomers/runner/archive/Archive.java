@@ -46,6 +46,19 @@ public record Archive(Path folder) {
         return new Archive(resultsDir);
     }
 
+    /** Makes the directory if it is missing, and then keeps it out of {@code git status}. */
+    public void create() {
+        try {
+            if (Files.notExists(folder)) {
+                Files.createDirectories(folder);
+                Files.writeString(
+                        folder.resolve(".gitignore"), "# Delete this file to commit results of Glomers.\n*\n");
+            }
+        } catch (IOException e) {
+            // The command reports the first file that it needs, and cannot write.
+        }
+    }
+
     /** If a run of this second has the id, the new one gets {@code -2} and so on: see {@link RunWriter#manifest}. */
     public RunWriter startRun(RunManifest manifest) {
         Path directory = newFolder(manifest);
@@ -54,6 +67,7 @@ public record Archive(Path folder) {
 
     /** Makes the directory of a new run or hunt. If its id is taken, the directory gets the next number. */
     Path newFolder(RunManifest manifest) {
+        create();
         Path experiment = CellDirectory.create(folder.resolve(manifest.experiment()));
         for (int attempt = 1; ; attempt++) {
             try {

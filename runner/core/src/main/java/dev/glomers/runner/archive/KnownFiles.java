@@ -44,6 +44,7 @@ public record KnownFiles(Archive archive) {
 
     /** Makes the directory before any node runs, since a node may list the one in which the archive is. */
     public void create() {
+        archive.create();
         Path ignored = directory().resolve(".gitignore");
         try {
             if (Files.notExists(ignored)) {

@@ -124,7 +124,7 @@ record ExpectationReader(MatrixReader matrixReader, List<String> caseNames) {
         Optional<Metric> metric = Metric.of(key);
         if (metric.isEmpty()) {
             List<String> known = knownKeys();
-            entry.key().refuseKey(known, Nearest.hint(key, known));
+            entry.key().refuseKey(known, MetricNames.hintForHeading(key).orElseGet(() -> Nearest.hint(key, known)));
             return Optional.empty();
         }
         Yaml value = entry.value();

@@ -1,9 +1,9 @@
 package dev.glomers.runner.cli.archive;
 
-import dev.glomers.bench.support.Nearest;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.ReportChoice;
 import dev.glomers.runner.archive.Run;
+import dev.glomers.runner.experiment.MetricNames;
 import dev.glomers.runner.report.analysis.CaseSummary;
 import dev.glomers.runner.report.analysis.Dimension;
 import dev.glomers.runner.report.analysis.Variation;
@@ -54,10 +54,11 @@ final class ComparisonOption {
         List<String> known = Stream.of(Metric.values()).map(Metric::label).toList();
         return names.stream()
                 .map(String::strip)
-                .map(name -> Metric.of(name)
-                        .orElseThrow(() -> new UserError(
-                                "--metric: found \"" + name + "\"\n    expected one of " + String.join(", ", known)
-                                        + "\n    " + Nearest.hint(name, known) + "\nSee `glomers help metrics`.")))
+                .map(name -> Metric.of(name).orElseThrow(() -> {
+                    String hint = MetricNames.hint(name);
+                    return new UserError("--metric: found \"" + name + "\"" + (hint.isEmpty() ? "" : "; " + hint)
+                            + "\n    expected one of " + String.join(", ", known) + "\nSee `glomers help metrics`.");
+                }))
                 .distinct()
                 .toList();
     }

@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.common;
 
+import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.run.NodeBuilds;
 import dev.glomers.runner.run.RunEvent;
 import dev.glomers.runner.support.UserError;
@@ -16,7 +17,9 @@ public abstract class ArchiveCommand extends GlomersCommand {
 
     /** The directory of the archive for what belongs to no run. */
     protected final Path testsDirectory() {
-        return archive.open().folder().resolve(TESTS);
+        Archive opened = archive.open();
+        opened.create();
+        return opened.folder().resolve(TESTS);
     }
 
     /** Builds nodes for a command that makes no run. A build that fails ends the command. */

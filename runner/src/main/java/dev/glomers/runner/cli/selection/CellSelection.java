@@ -121,7 +121,12 @@ public final class CellSelection {
         if (isFound) {
             return;
         }
-        String hint = Nearest.hint(wanted, known);
+        String hint = known.stream()
+                .map(Cell::challengeOf)
+                .filter(challenge -> !challenge.equals(wanted) && challenge.equalsIgnoreCase(wanted))
+                .findFirst()
+                .map(challenge -> "did you mean " + (option.equals("--only") ? "" : "--only ") + challenge + "?")
+                .orElseGet(() -> Nearest.hint(wanted, known));
         String some = known.stream().limit(SHOWN).collect(Collectors.joining(", "));
         throw new UserError(option + " " + (wanted.isEmpty() ? "\"\"" : wanted) + ": found no such test; "
                 + (hint.isEmpty() ? "glomers run --dry-run shows them all" : hint) + "\n    expected one of "

@@ -18,7 +18,7 @@ public final class ComposeFile {
         try {
             return TextFile.read(file, YamlReader.MAX_CHARACTERS)
                     .lines()
-                    .noneMatch(line -> line.matches("(question|workload|compose) *:.*"));
+                    .noneMatch(line -> line.matches("(question|challenge|workload|compose) *:.*"));
         } catch (IOException e) {
             return true;
         }

@@ -42,6 +42,9 @@ public final class ExperimentArgument {
     /** The file that {@code glomers init} writes by default. */
     public static final Path FIRST_EXPERIMENT = Path.of("experiment.yaml");
 
+    /** For messages that lead from a challenge to an experiment. */
+    static final String START_ONE = "start an experiment, as with glomers init 3e";
+
     private static final Path HERE = Path.of("");
     /** Fits into a terminal with 80 columns. */
     private static final int WIDTH = 78;

@@ -362,9 +362,11 @@ public final class NodeOption {
 
     private static UserError twoNodes(String first, String second, String challenge, Experiment experiment) {
         String expected = "one node for each challenge";
+        String compare = "\n    to compare them, " + ExperimentArgument.START_ONE
+                + ", and list both in nodes: below its challenge:";
         if (!challenge.isEmpty()) {
             String found = "a second node for " + challenge + ", after --node " + first;
-            return error(second, found, expected, "remove " + challenge + " from one of them");
+            return error(second, found, expected, "remove " + challenge + " from one of them" + compare);
         }
         String found = "a second node for all tests, after --node " + first;
         List<String> known = challenges(experiment);
@@ -378,7 +380,7 @@ public final class NodeOption {
         String fix = "say which challenges each is for, as in --node "
                 + ShellWords.quoted(likelyChallenge(first, experiment).orElse(known.get(0)) + "=" + first) + " --node "
                 + ShellWords.quoted(likelyChallenge(second, experiment).orElse(known.get(1)) + "=" + second);
-        return error(second, found, expected + ", or a directory with all of them", fix);
+        return error(second, found, expected + ", or a directory with all of them", fix + compare);
     }
 
     /** The challenges whose workload a program's path names: {@code 3} for {@code ./broadcast}. */

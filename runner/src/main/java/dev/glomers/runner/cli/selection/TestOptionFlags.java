@@ -5,8 +5,10 @@ import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.runner.cli.help.HelpPointer;
 import dev.glomers.runner.support.UserError;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Reads the {@link OptionFlags} of {@code glomers}, whose durations may have a unit. */
@@ -24,11 +26,25 @@ public final class TestOptionFlags {
         values.replaceAll((option, written) -> {
             Optional<TestOption.Mistake> mistake = OptionRules.mistakeWithUnit(option, written);
             if (mistake.isPresent()) {
-                throw error(option, mistake.get());
+                throw error(option, asAxis(option, written, mistake.get()).orElse(mistake.get()));
             }
             return option.withoutUnit(written);
         });
         return values;
+    }
+
+    /** Points to an experiment, if the user has listed several values of which each is right. */
+    private static Optional<TestOption.Mistake> asAxis(TestOption option, String written, TestOption.Mistake mistake) {
+        List<String> values = Stream.of(written.split(",")).map(String::strip).toList();
+        if (values.size() < 2
+                || values.stream()
+                        .anyMatch(value ->
+                                OptionRules.mistakeWithUnit(option, value).isPresent())) {
+            return Optional.empty();
+        }
+        String fix = "to test each value, " + ExperimentArgument.START_ONE + ", and add matrix: {" + option.label()
+                + ": " + values + "}";
+        return Optional.of(new TestOption.Mistake(mistake.found(), mistake.expected(), fix));
     }
 
     public static UserError error(TestOption option, TestOption.Mistake mistake) {

@@ -20,6 +20,7 @@ import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;
 import dev.glomers.runner.cli.selection.ExperimentArgument;
 import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.experiment.MetricNames;
 import dev.glomers.runner.report.FailedTests;
 import dev.glomers.runner.report.NodeTable;
 import dev.glomers.runner.report.Reports;
@@ -41,6 +42,10 @@ import java.util.TreeMap;
 
 /** The table of a run's tests, configurations or nodes, and how close the tests came to their limits. */
 record TestTable(Terminal terminal, Run run) {
+    /** The columns that a narrow terminal loses, in this order. */
+    private static final List<Metric> DISPENSABLE =
+            List.of(Metric.OP_P95, Metric.OPS, Metric.OK_FRACTION, Metric.LOST_COUNT, Metric.STABLE_P50);
+
     void print(int maxRows, boolean isVerbose) {
         List<CellGroup> groups = CellGroup.of(run.cells());
         Optional<NodeTable> nodes = NodeTable.of(run);
@@ -73,17 +78,18 @@ record TestTable(Terminal terminal, Run run) {
         }
         columns.addAll(names(groups, areRepeated));
         columns.addAll(List.of(
-                metric("ops", Metric.OPS, 0),
-                metric("ok", Metric.OK_FRACTION, 3),
-                metric("msgs/op", Metric.MSGS_PER_OP, 2),
-                metric("stable p50", Metric.STABLE_P50, 0),
-                metric("max", Metric.STABLE_MAX, 0),
-                metric("op p95", Metric.OP_P95, 1),
-                metric("lost", Metric.LOST_COUNT, 0)));
+                metric(Metric.OPS, 0),
+                metric(Metric.OK_FRACTION, 3),
+                metric(Metric.MSGS_PER_OP, 2),
+                metric(Metric.STABLE_P50, 0),
+                metric(Metric.STABLE_MAX, 0),
+                metric(Metric.OP_P95, 1),
+                metric(Metric.LOST_COUNT, 0)));
         if (isVerbose && !areRepeated) {
             columns.add(figure("time", group -> time(group.first())));
         }
-        new SummaryTable<>(columns, List.of("op p95", "ops", "ok", "lost", "stable p50"))
+        new SummaryTable<>(
+                        columns, DISPENSABLE.stream().map(MetricNames::heading).toList())
                 .print(terminal, groups, maxRows, group -> style(worst(group)));
         if (areRepeated) {
             terminal.text("  Metrics are means of the valid tests.", Style.FAINT);
@@ -115,8 +121,8 @@ record TestTable(Terminal terminal, Run run) {
     }
 
     /** A column with at least this many decimals. A single test shows its figures even if it has failed, and all show what they lost. */
-    static Column<CellGroup> metric(String title, Metric metric, int decimals) {
-        return figure(title, group -> {
+    static Column<CellGroup> metric(Metric metric, int decimals) {
+        return figure(MetricNames.heading(metric), group -> {
             List<CellRecord> measured = group.cells().stream()
                     .filter(cell -> !group.isRepeated() || metric == Metric.LOST_COUNT || Variant.isMeasured(cell))
                     .toList();

@@ -31,7 +31,7 @@ final class RoundedFiguresTest {
         CellRecord cell = SampleCells.cell("a").with(Metric.OK_FRACTION, share).record();
         assertEquals(
                 screen,
-                TestTable.metric("ok", Metric.OK_FRACTION, 3)
+                TestTable.metric(Metric.OK_FRACTION, 3)
                         .text()
                         .apply(CellGroup.of(List.of(cell)).get(0)));
         assertEquals(page, Numbers.figureOf(cell, Metric.OK_FRACTION));
@@ -54,7 +54,7 @@ final class RoundedFiguresTest {
                 .record();
         assertEquals(
                 table,
-                TestTable.metric("max", metric, 0)
+                TestTable.metric(metric, 0)
                         .text()
                         .apply(CellGroup.of(List.of(cell)).get(0)));
         assertEquals(table, Numbers.withUnitOf(cell, metric));

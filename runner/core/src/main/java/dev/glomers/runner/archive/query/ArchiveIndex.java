@@ -35,7 +35,7 @@ public final class ArchiveIndex {
         try {
             chooseDirectoryOfLibrary();
             try {
-                Files.createDirectories(archive.folder());
+                archive.create();
                 return updatedIn(archive.folder(), archive, problems);
             } catch (IOException | SQLException e) {
                 // The archive is read-only, or its disk is full.
