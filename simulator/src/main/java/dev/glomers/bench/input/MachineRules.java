@@ -7,7 +7,7 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.process.os.UserAccount;
 import dev.glomers.bench.process.tracer.TracerProgram;
-import dev.glomers.bench.support.NodeMachine;
+import dev.glomers.bench.support.NodeHost;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,7 +26,7 @@ final class MachineRules {
         if (test.isClockAutomatic()) {
             return Clock.REAL;
         }
-        if (NodeMachine.here().needsContainer()) {
+        if (NodeHost.here().needsContainer()) {
             // The command moves to a container before the test starts.
             return Clock.VIRTUAL;
         }

@@ -5,7 +5,7 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.tracer.Handover;
 import dev.glomers.bench.process.tracer.NodeInputs;
 import dev.glomers.bench.scenario.Scenario;
-import dev.glomers.bench.support.NodeMachine;
+import dev.glomers.bench.support.NodeHost;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -80,7 +80,7 @@ public record PreparedTest(
      */
     public Optional<String> handOver(Handover handover, Path results) {
         boolean wantsVirtualTime = isClockAutomatic || plan.clock() == TestPlan.Clock.VIRTUAL;
-        if (!NodeMachine.here().needsContainer() || !plan.hasProcesses() || !wantsVirtualTime) {
+        if (!NodeHost.here().needsContainer() || !plan.hasProcesses() || !wantsVirtualTime) {
             return Optional.empty();
         }
         Optional<String> problem =

@@ -14,7 +14,7 @@ import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.support.NodeMachine;
+import dev.glomers.bench.support.NodeHost;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.workload.WorkloadFactory;
 import dev.glomers.checkers.text.Secrets;
@@ -220,7 +220,7 @@ public final class TestDraft {
         // On macOS, a test with the automatic clock moves to a container, which loads it again with its saved clock.
         boolean isForContainer = plan.clock() == Clock.VIRTUAL
                 && plan.hasProcesses()
-                && NodeMachine.here().needsContainer();
+                && NodeHost.here().needsContainer();
         PreparedTest test = finish(plan, concurrency, options, isForContainer ? AUTO_CLOCK : savedClock)
                 .withNotes(notes);
         return saved.scenario().map(test::withScenario).orElse(test);

@@ -10,7 +10,7 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.os.OrphanedProcesses;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.session.output.StoreDetail;
-import dev.glomers.bench.support.NodeMachine;
+import dev.glomers.bench.support.NodeHost;
 import dev.glomers.bench.support.Version;
 import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.runner.programs.jvm.NewerClass;
@@ -110,7 +110,7 @@ public final class EmbeddedEngine implements Engine {
 
     @Override
     public HarnessOutcome run(PreparedTest test, Attempt attempt) throws InterruptedException {
-        Optional<NewerClass> tooNew = NodeMachine.here().isContainerOfMac()
+        Optional<NewerClass> tooNew = NodeHost.here().isContainerOfMac()
                 ? ContainerLaunch.javaRelease(test.plan()).flatMap(NewerClass::here)
                 : Optional.empty();
         if (tooNew.isPresent()) {

@@ -3,7 +3,7 @@ package dev.glomers.runner.run;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.process.program.ProgramFile;
-import dev.glomers.bench.support.NodeMachine;
+import dev.glomers.bench.support.NodeHost;
 import dev.glomers.bench.support.WorkingDirectory;
 import dev.glomers.runner.archive.ArchiveException;
 import dev.glomers.runner.archive.CellGroup;
@@ -67,7 +67,7 @@ public final class NodeBuilds implements AutoCloseable {
 
     private final Map<SharedBuild, List<ProgramFate>> fates = new LinkedHashMap<>();
     /** Whether this command has moved from macOS into a container, while its builds still run outside. */
-    private final boolean isInContainer = NodeMachine.here().isContainerOfMac();
+    private final boolean isInContainer = NodeHost.here().isContainerOfMac();
 
     private KnownResults known = KnownResults.NONE;
     private @Nullable Path scratch;
@@ -167,7 +167,7 @@ public final class NodeBuilds implements AutoCloseable {
     public List<Cell> readyFor(Engine engine, List<Cell> cells, Consumer<ProgramFates> found)
             throws InterruptedException {
         List<Cell> ready = ready(cells, found);
-        return engine instanceof DockerEngine && NodeMachine.here().needsContainer() ? forContainers(ready) : ready;
+        return engine instanceof DockerEngine && NodeHost.here().needsContainer() ? forContainers(ready) : ready;
     }
 
     private void buildAll(List<SharedBuild> builds) throws InterruptedException {
@@ -382,7 +382,7 @@ public final class NodeBuilds implements AutoCloseable {
 
     private Path scratch() throws IOException {
         if (scratch == null) {
-            Optional<Path> shared = NodeMachine.here().exchange();
+            Optional<Path> shared = NodeHost.here().exchange();
             scratch =
                     shared.isPresent() ? Files.createTempDirectory(shared.get(), "builds-") : ScratchDirectory.create();
             // The user in a container needs access.

@@ -3,7 +3,7 @@ package dev.glomers.runner.cli.machine;
 import dev.glomers.bench.process.tracer.LinuxContainer;
 import dev.glomers.bench.process.tracer.NamespaceSupport;
 import dev.glomers.bench.process.tracer.TracerProgram;
-import dev.glomers.bench.support.NodeMachine;
+import dev.glomers.bench.support.NodeHost;
 import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.runner.archive.Removal;
 import dev.glomers.runner.cli.common.Amounts;
@@ -101,7 +101,7 @@ public final class DoctorCommand extends ArchiveCommand {
                 true,
                 archive.folder() + " has " + runs + (runs == 1 ? " run or hunt" : " runs and hunts") + ", which take "
                         + Amounts.bytes(Removal.bytes(archive.folder())) + "; glomers clean frees space"));
-        boolean isInContainer = NodeMachine.here().needsContainer()
+        boolean isInContainer = NodeHost.here().needsContainer()
                 && LinuxContainer.of(EngineChoice.DEFAULT_IMAGE).isPresent();
         Optional<String> problem = isInContainer ? Optional.empty() : TracerProgram.ourProblem();
         String works = isInContainer

@@ -7,7 +7,7 @@ import dev.glomers.bench.process.tracer.LinuxContainer;
 import dev.glomers.bench.process.tracer.NodeInputs;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.session.output.StoreDetail;
-import dev.glomers.bench.support.NodeMachine;
+import dev.glomers.bench.support.NodeHost;
 import dev.glomers.bench.support.Version;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.runner.archive.EngineNames;
@@ -148,7 +148,7 @@ public final class EngineChoice {
             if (!(engine instanceof DockerEngine)) {
                 idle.put("--node-memory", "it needs Maelstrom in Docker");
                 // On macOS, the simulator moves into a container of that image.
-                if (!NodeMachine.here().isUserOnMac() && !Home.find().isImage()) {
+                if (!NodeHost.here().isUserOnMac() && !Home.find().isImage()) {
                     idle.put("--image", "it needs Maelstrom in Docker");
                 }
             }
@@ -376,7 +376,7 @@ public final class EngineChoice {
     Optional<String> missingImage(List<Cell> cells) {
         boolean isForNodes = chosen() == Name.simulator
                 && !clock.isReal()
-                && NodeMachine.here().needsContainer()
+                && NodeHost.here().needsContainer()
                 && cells.stream().anyMatch(cell -> cell.node().hasProcesses());
         boolean isMissing = (chosen() == Name.docker || isForNodes)
                 && home.checkout().isThere()

@@ -1,6 +1,6 @@
 package dev.glomers.runner.cli.machine;
 
-import dev.glomers.bench.support.NodeMachine;
+import dev.glomers.bench.support.NodeHost;
 import dev.glomers.checkers.text.Cut;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.EngineNames;
@@ -219,12 +219,12 @@ public final class ImageBuildCommand extends GlomersCommand {
         }
         choice.missingImage(cells).ifPresent(name -> {
             String question =
-                    (NodeMachine.here().needsContainer() ? "Virtual time needs Docker's image " : "There is no image ")
+                    (NodeHost.here().needsContainer() ? "Virtual time needs Docker's image " : "There is no image ")
                             + Terminal.printable(name) + ". Build it now, with Maelstrom?";
             if (ConfirmOption.isNotDenied(question, terminal.out())) {
                 ImageBuildCommand build = new ImageBuildCommand();
                 build.tag = name;
-                build.isWithLanguages = NodeMachine.here().needsContainer();
+                build.isWithLanguages = NodeHost.here().needsContainer();
                 build.make(terminal);
             }
         });

@@ -2,7 +2,7 @@ package dev.glomers.bench.input.system;
 
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.support.Nearest;
-import dev.glomers.bench.support.NodeMachine;
+import dev.glomers.bench.support.NodeHost;
 import dev.glomers.bench.support.yaml.Problems;
 import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.bench.support.yaml.YamlReader;
@@ -74,7 +74,7 @@ public record ReadyMade(Yaml.Mapping keys, Optional<Path> directory) {
     }
 
     private static Optional<ReadyMade> installed(Yaml use, Yaml.Mapping keys) {
-        if (NodeMachine.here().needsContainer()) {
+        if (NodeHost.here().needsContainer()) {
             return use.refuse(
                     "a ready-made service without an image",
                     "an image, since tests cannot run the programs of macOS",

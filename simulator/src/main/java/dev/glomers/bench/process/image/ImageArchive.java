@@ -1,6 +1,6 @@
 package dev.glomers.bench.process.image;
 
-import dev.glomers.bench.support.NodeMachine;
+import dev.glomers.bench.support.NodeHost;
 import dev.glomers.wire.Json;
 import io.airlift.compress.MalformedInputException;
 import io.airlift.compress.zstd.ZstdInputStream;
@@ -30,7 +30,7 @@ final class ImageArchive implements AutoCloseable {
     private static final int GZIP_MAGIC = 0x1f8b;
     private static final int ZSTD_MAGIC = 0x28b5;
     private static final String SAVE_AGAIN = "create it again with docker save --output FILE IMAGE";
-    private static final String ARCHITECTURE = NodeMachine.here().platformOfContainers();
+    private static final String ARCHITECTURE = NodeHost.here().platformOfContainers();
 
     private final String name;
     private final TarFile tar;

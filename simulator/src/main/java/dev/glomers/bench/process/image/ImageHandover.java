@@ -1,7 +1,7 @@
 package dev.glomers.bench.process.image;
 
 import dev.glomers.bench.process.os.OwnedDirectories;
-import dev.glomers.bench.support.NodeMachine;
+import dev.glomers.bench.support.NodeHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ public final class ImageHandover {
     private ImageHandover() {}
 
     static boolean isHost() {
-        return NodeMachine.here().needsContainer();
+        return NodeHost.here().needsContainer();
     }
 
     static boolean isContainer() {

@@ -1,6 +1,6 @@
 package dev.glomers.bench.process.os;
 
-import dev.glomers.bench.support.NodeMachine;
+import dev.glomers.bench.support.NodeHost;
 import dev.glomers.bench.support.ShellWords;
 import java.io.File;
 import java.io.IOException;
@@ -45,7 +45,7 @@ public final class HostCommands implements AutoCloseable {
 
     /** In the container, changes the builder so that its command runs on the host. Elsewhere, this does nothing. */
     public static ProcessBuilder onHost(ProcessBuilder builder) throws IOException {
-        Optional<Path> shared = NodeMachine.here().exchange();
+        Optional<Path> shared = NodeHost.here().exchange();
         return shared.isPresent() ? forward(builder, shared.get()) : builder;
     }
 

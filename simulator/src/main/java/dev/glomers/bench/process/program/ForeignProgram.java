@@ -1,6 +1,6 @@
 package dev.glomers.bench.process.program;
 
-import dev.glomers.bench.support.NodeMachine;
+import dev.glomers.bench.support.NodeHost;
 import dev.glomers.checkers.text.WordTable;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -24,7 +24,7 @@ public final class ForeignProgram {
     }
 
     public static ForeignProgram here() {
-        NodeMachine here = NodeMachine.here();
+        NodeHost here = NodeHost.here();
         return new ForeignProgram(here.system(), here.processor());
     }
 
@@ -58,7 +58,7 @@ public final class ForeignProgram {
      */
     Optional<String> problem(byte[] head, String name) {
         String kind = kind(head);
-        if (kind.equals(NodeMachine.LINUX) && !system.equals(NodeMachine.MACOS)) {
+        if (kind.equals(NodeHost.LINUX) && !system.equals(NodeHost.MACOS)) {
             return problemOfElf(new ElfHeader(head));
         }
         if (kind.isEmpty() || kind.equals(system)) {

@@ -1,6 +1,6 @@
 package dev.glomers.bench.process.program;
 
-import dev.glomers.bench.support.NodeMachine;
+import dev.glomers.bench.support.NodeHost;
 import dev.glomers.bench.support.ShellWords;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -124,7 +124,7 @@ public final class Launchers {
         Path home = home().or(() -> SearchPath.ours().find("glomers").flatMap(Launchers::installation))
                 .orElse(Path.of("").toAbsolutePath());
         // A release has one for each processor.
-        return Stream.of("lib/virtual-time-" + NodeMachine.here().processor(), "lib/virtual-time")
+        return Stream.of("lib/virtual-time-" + NodeHost.here().processor(), "lib/virtual-time")
                 .map(home::resolve)
                 .filter(Files::isExecutable)
                 .findFirst()

@@ -5,7 +5,7 @@ import dev.glomers.bench.process.os.HostCommands;
 import dev.glomers.bench.process.os.OwnedDirectories;
 import dev.glomers.bench.process.program.ProgramFile;
 import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.support.NodeMachine;
+import dev.glomers.bench.support.NodeHost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -53,7 +53,7 @@ public record Handover(Class<?> main, List<String> arguments, String image) {
      * @throws Finished if the command has run in the container
      */
     public Optional<String> attempt(NodeInputs inputs) {
-        if (!NodeMachine.here().needsContainer()) {
+        if (!NodeHost.here().needsContainer()) {
             return TracerProgram.ourProblem();
         }
         Optional<LinuxContainer> container = LinuxContainer.of(image);
@@ -72,7 +72,7 @@ public record Handover(Class<?> main, List<String> arguments, String image) {
             try (host) {
                 exitCode = execute(container
                         .get()
-                        .java(inputs, NodeMachine.optionOfContainer(shared), Handover.class, words(inputs)));
+                        .java(inputs, NodeHost.optionOfContainer(shared), Handover.class, words(inputs)));
             }
             if (Files.exists(shared.resolve(PROBLEM))) {
                 return Optional.of(Files.readString(shared.resolve(PROBLEM)));
@@ -116,7 +116,7 @@ public record Handover(Class<?> main, List<String> arguments, String image) {
 
     /** Runs in the container. The first word is the main class of the command. */
     public static void main(String[] words) throws IOException, ReflectiveOperationException {
-        Path shared = NodeMachine.here().exchange().orElseThrow();
+        Path shared = NodeHost.here().exchange().orElseThrow();
         Optional<String> problem = problemOf(Files.readAllLines(shared.resolve(PROGRAMS)));
         if (problem.isPresent()) {
             Files.writeString(shared.resolve(PROBLEM), problem.get());

@@ -6,7 +6,7 @@ import dev.glomers.bench.process.os.ProcessOwner;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.support.Consoles;
-import dev.glomers.bench.support.NodeMachine;
+import dev.glomers.bench.support.NodeHost;
 import dev.glomers.bench.support.store.TemporaryLocation;
 import java.io.File;
 import java.io.IOException;
@@ -119,7 +119,7 @@ public record LinuxContainer(String image, String id) {
     /** Why the container may not have started, as a further sentence. Empty if every engine shares all that it needs. */
     static String unsharedDirectories(NodeInputs inputs) {
         return folders(filesToMount(inputs)).stream()
-                .filter(directory -> !NodeMachine.here().shares(directory))
+                .filter(directory -> !NodeHost.here().shares(directory))
                 .findFirst()
                 .map(directory -> ". It needs " + directory
                         + ", which is outside your home directory; move it there, or let Docker share it")

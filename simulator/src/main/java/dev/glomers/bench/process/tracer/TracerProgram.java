@@ -1,7 +1,7 @@
 package dev.glomers.bench.process.tracer;
 
 import dev.glomers.bench.process.program.Launchers;
-import dev.glomers.bench.support.NodeMachine;
+import dev.glomers.bench.support.NodeHost;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,7 +17,7 @@ public record TracerProgram(Path file) {
         static final TracerProgram OURS = new TracerProgram(Launchers.tracer());
 
         static {
-            if (!Files.exists(OURS.file) && !NodeMachine.here().needsContainer()) {
+            if (!Files.exists(OURS.file) && !NodeHost.here().needsContainer()) {
                 Launchers.home()
                         .map(home -> home.resolve("bench/bin/make-tracer"))
                         .ifPresent(Built::run);
@@ -55,7 +55,7 @@ public record TracerProgram(Path file) {
 
     /** Why a program can't run in virtual time on this machine; empty if it can. */
     public Optional<String> problem() {
-        if (NodeMachine.here().needsContainer()) {
+        if (NodeHost.here().needsContainer()) {
             return Optional.of("virtual time " + LinuxContainer.whyNot(LinuxContainer.IMAGE));
         }
         if (!Files.isExecutable(file)) {

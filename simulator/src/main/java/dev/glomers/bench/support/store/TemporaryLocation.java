@@ -1,6 +1,6 @@
 package dev.glomers.bench.support.store;
 
-import dev.glomers.bench.support.NodeMachine;
+import dev.glomers.bench.support.NodeHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -18,7 +18,7 @@ public final class TemporaryLocation {
      * have to see these files.
      */
     public static Path directory() {
-        NodeMachine machine = NodeMachine.here();
+        NodeHost machine = NodeHost.here();
         if (!machine.needsContainer()) {
             return chosen().filter(any -> OF_JAVA.equals(Path.of("/tmp"))).orElse(OF_JAVA);
         }

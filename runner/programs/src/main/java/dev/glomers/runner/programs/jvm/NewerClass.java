@@ -1,6 +1,6 @@
 package dev.glomers.runner.programs.jvm;
 
-import dev.glomers.bench.support.NodeMachine;
+import dev.glomers.bench.support.NodeHost;
 import java.util.Optional;
 
 /**
@@ -18,7 +18,7 @@ public record NewerClass(int release, String container, int available) {
 
     /** The same for the container in which tests run on macOS. Empty in any other process. */
     public static Optional<NewerClass> here(int release) {
-        NodeMachine machine = NodeMachine.here();
+        NodeHost machine = NodeHost.here();
         return of(release, "the container for virtual time", machine.java()).filter(any -> machine.isContainerOfMac());
     }
 
@@ -29,7 +29,7 @@ public record NewerClass(int release, String container, int available) {
     public String fix() {
         return "compile it with --release " + available
                 + " (maven.compiler.release in Maven, options.release in Gradle), or run it on this machine with "
-                + NodeMachine.here().flagsWithoutContainer();
+                + NodeHost.here().flagsWithoutContainer();
     }
 
     /** Why a test cannot start, with the fix. */

@@ -2,7 +2,7 @@ package dev.glomers.runner.programs.project;
 
 import dev.glomers.bench.process.os.OwnedDirectories;
 import dev.glomers.bench.process.tracer.Handover;
-import dev.glomers.bench.support.NodeMachine;
+import dev.glomers.bench.support.NodeHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +66,7 @@ final class Go implements BuildTool {
             }
         }
         Path mark = project.file(Handover.PORTABLE_MARK);
-        if (NodeMachine.here().needsContainer() && !Files.isSymbolicLink(mark)) {
+        if (NodeHost.here().needsContainer() && !Files.isSymbolicLink(mark)) {
             Files.createSymbolicLink(
                     mark, project.output().relativize(project.root().resolve(MODULE_FILE)));
         }
@@ -112,7 +112,7 @@ final class Go implements BuildTool {
 
     /** The system also decides which files belong to a package. */
     private static String command(Project project, List<String> words) {
-        String target = "GOOS=linux GOARCH=" + NodeMachine.here().platformOfContainers() + " CGO_ENABLED=0 ";
+        String target = "GOOS=linux GOARCH=" + NodeHost.here().platformOfContainers() + " CGO_ENABLED=0 ";
         return (project.settings().isForContainer() ? target : "") + project.command(words);
     }
 

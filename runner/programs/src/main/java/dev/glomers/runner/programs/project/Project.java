@@ -1,7 +1,7 @@
 package dev.glomers.runner.programs.project;
 
 import dev.glomers.bench.process.program.SearchPath;
-import dev.glomers.bench.support.NodeMachine;
+import dev.glomers.bench.support.NodeHost;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.programs.files.SharedFiles;
 import dev.glomers.runner.programs.files.UnusableNodeException;
@@ -78,7 +78,7 @@ public record Project(BuildTool tool, Path root, Path named, BuildSettings setti
     public Optional<String> missingTool() {
         Map<String, String> environment = settings.environment();
         SearchPath path = environment.containsKey("PATH") ? new SearchPath(environment.get("PATH")) : SearchPath.ours();
-        boolean runsElsewhere = NodeMachine.here().isContainerOfMac();
+        boolean runsElsewhere = NodeHost.here().isContainerOfMac();
         return Optional.of(tool.executable())
                 .filter(name ->
                         !runsElsewhere && wrapper().isEmpty() && path.find(name).isEmpty());
@@ -136,7 +136,7 @@ public record Project(BuildTool tool, Path root, Path named, BuildSettings setti
     /** A prefix for commands that selects a JDK, unless the user has chosen one or the build runs on another machine. */
     String javaHome(Optional<Jdk> jdk) {
         if (settings.environment().containsKey("JAVA_HOME")
-                || NodeMachine.here().isContainerOfMac()) {
+                || NodeHost.here().isContainerOfMac()) {
             return "";
         }
         return jdk.map(chosen -> "JAVA_HOME=" + ShellWords.quoted(chosen.home()) + " ")

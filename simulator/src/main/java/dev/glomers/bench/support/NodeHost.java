@@ -12,16 +12,16 @@ import java.util.Optional;
  * @param java the version of the Java that runs this process
  * @param exchange only in the container of a Mac: a directory that the Mac sees at the same path, and deletes
  */
-public record NodeMachine(String system, String processor, int java, Optional<Path> exchange) {
+public record NodeHost(String system, String processor, int java, Optional<Path> exchange) {
     public static final String LINUX = "Linux";
     public static final String MACOS = "macOS";
 
     /** In the container of a Mac, this property names the {@link #exchange}. */
     private static final String EXCHANGE_PROPERTY = "glomers.host-commands";
 
-    public static NodeMachine here() {
+    public static NodeHost here() {
         String name = System.getProperty("os.name");
-        return new NodeMachine(
+        return new NodeHost(
                 name.startsWith("Mac") ? MACOS : name,
                 System.getProperty("os.arch"),
                 Runtime.version().feature(),
