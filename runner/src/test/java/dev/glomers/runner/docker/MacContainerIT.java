@@ -1,5 +1,6 @@
 package dev.glomers.runner.docker;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -7,6 +8,8 @@ import dev.glomers.runner.programs.jvm.JavaSamples;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +26,7 @@ final class MacContainerIT {
     @TempDir
     private Path temporary = Path.of("");
 
-    private String run(String node) throws IOException, InterruptedException {
+    private String run(String node, String... flags) throws IOException, InterruptedException {
         Path bin = Files.createDirectories(home.resolve("bin"));
         Path docker = Files.writeString(bin.resolve("docker"), """
                 #!/bin/sh
@@ -37,7 +40,10 @@ final class MacContainerIT {
                 options: {node-count: 1, time-limit: 1}
                 node: %s
                 """.formatted(node));
-        String output = Command.glomers("run", "echo.yaml", "--engine", "simulator", "--image", MaelstromImage.name())
+        List<String> words =
+                new ArrayList<>(List.of("run", "echo.yaml", "--engine", "simulator", "--image", MaelstromImage.name()));
+        words.addAll(List.of(flags));
+        String output = Command.glomers(words.toArray(String[]::new))
                 .in(home)
                 .with("PATH", bin + ":" + System.getenv("PATH"))
                 .with("TMPDIR", temporary.toString())
@@ -60,6 +66,20 @@ final class MacContainerIT {
         assertTrue(said.contains(", in virtual time.") && said.contains("echo: valid"), said);
         assertTrue(said.contains("use --engine maelstrom."), said);
         assertFalse(said.contains("without effect"), said);
+    }
+
+    @Test
+    void onlyTheContainerProbesTheProgramsOfADirectory() throws Exception {
+        Path solution = Files.createDirectory(home.resolve("solution"));
+        Path script = Files.copy(
+                Command.project().resolve("bench/src/test/resources/nodes/echo.sh"), solution.resolve("echo.sh"));
+        assertTrue(script.toFile().setExecutable(true));
+
+        String said = run("echo", "--node", "./solution");
+
+        assertTrue(said.contains(", in virtual time.") && said.contains("echo: valid"), said);
+        assertEquals(2, said.split(" tested ", -1).length, said);
+        assertFalse(said.contains("Virtual time is not possible"), said);
     }
 
     @ParameterizedTest

@@ -14,7 +14,11 @@ public final class CellInputs {
     private CellInputs() {}
 
     public static NodeInputs of(List<Cell> cells) {
-        return cells.stream().map(Cell::node).distinct().map(CellInputs::of).reduce(NodeInputs.NONE, NodeInputs::and);
+        return ofNodes(cells.stream().map(Cell::node).toList());
+    }
+
+    public static NodeInputs ofNodes(List<? extends NodeSpec> nodes) {
+        return nodes.stream().distinct().map(CellInputs::of).reduce(NodeInputs.NONE, NodeInputs::and);
     }
 
     private static NodeInputs of(NodeSpec node) {

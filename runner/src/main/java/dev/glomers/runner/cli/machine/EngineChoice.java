@@ -188,10 +188,8 @@ public final class EngineChoice {
     /** @param skipsUnsupported whether the engine has to run only the cells that it supports */
     public Chosen choose(Experiment experiment, Path results, StoreDetail detail, boolean skipsUnsupported) {
         EmbeddedEngine bench = new EmbeddedEngine(detail);
-        NodeInputs own = NodeInputs.ofFiles(List.of(results, experiment.file()));
         Supplier<Optional<String>> problemOfNodes =
-                () -> GlomersCommand.handover(Objects.requireNonNull(command), imageName())
-                        .attempt(CellInputs.of(experiment.cells()).and(own));
+                () -> handOver(experiment, results, CellInputs.of(experiment.cells()));
         Engine engine = switch (chosen()) {
             case docker -> docker(experiment);
             case local -> local(experiment.memory());
@@ -216,6 +214,28 @@ public final class EngineChoice {
                 supported,
                 clock.apply(engine, supported.cells(), home.nodeLauncher(), TracerProgram::ours, problemOfNodes),
                 other(experiment, engine));
+    }
+
+    /**
+     * Lets a Mac's container run the whole command if it can run these programs, so that the Mac need not start them.
+     *
+     * @throws Handover.Finished if it has
+     */
+    public void handOverBeforeProbes(Experiment experiment, Path results, NodeInputs programs) {
+        if (wantsContainer()) {
+            // If the container can't, choose() says why.
+            handOver(experiment, results, programs);
+        }
+    }
+
+    private Optional<String> handOver(Experiment experiment, Path results, NodeInputs nodes) {
+        return GlomersCommand.handover(Objects.requireNonNull(command), imageName())
+                .attempt(nodes.and(NodeInputs.ofFiles(List.of(results, experiment.file()))));
+    }
+
+    /** Whether nodes that are processes would run in the container of a Mac. */
+    private boolean wantsContainer() {
+        return chosen() == Name.simulator && !clock.isReal() && NodeHost.here().needsContainer();
     }
 
     /** One of the engines that exist. See {@link #RULE}. */
@@ -374,10 +394,8 @@ public final class EngineChoice {
 
     /** The name of the image, if the tests need Docker and only the image is missing. */
     Optional<String> missingImage(List<Cell> cells) {
-        boolean isForNodes = chosen() == Name.simulator
-                && !clock.isReal()
-                && NodeHost.here().needsContainer()
-                && cells.stream().anyMatch(cell -> cell.node().hasProcesses());
+        boolean isForNodes =
+                wantsContainer() && cells.stream().anyMatch(cell -> cell.node().hasProcesses());
         boolean isMissing = (chosen() == Name.docker || isForNodes)
                 && home.checkout().isThere()
                 && Docker.answers()

@@ -242,6 +242,7 @@ public final class RunCommand extends ArchiveCommand {
         RunOptions options = checkedOptions();
         OverrideFlags overrides = OverrideFlags.of(spec(), isQuick);
         Experiment written = readExperiment(options);
+        node.beforeProbes(programs -> engineChoice.handOverBeforeProbes(written, archive.folder(), programs));
         ChosenNodes nodes = node.choose(written, selection, NodeDirectory.printer(terminal()));
         if (revision != null && RevisionRange.isRange(revision)) {
             return runEachRevision(revision, written, nodes);

@@ -1,6 +1,7 @@
 package dev.glomers.runner.cli.selection;
 
 import dev.glomers.bench.process.os.DryRun;
+import dev.glomers.bench.process.tracer.NodeInputs;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.cli.common.Terminal;
@@ -18,6 +19,7 @@ import dev.glomers.runner.programs.choice.PythonModule;
 import dev.glomers.runner.programs.fate.Fate;
 import dev.glomers.runner.programs.files.UnusableNodeException;
 import dev.glomers.runner.programs.project.Projects;
+import dev.glomers.runner.run.CellInputs;
 import dev.glomers.runner.support.DisplayWidth;
 import dev.glomers.runner.support.UserError;
 import java.nio.file.Files;
@@ -106,6 +108,13 @@ public record NodeDirectory(String text, Path directory, Candidates candidates, 
                 .limit(MAX_LISTED)
                 .map(each -> relative(each.file()) + ": " + each.remark())
                 .toList();
+    }
+
+    /** What another machine needs in order to probe and test these programs. */
+    NodeInputs inputs(NodeSpec.Command named) {
+        return CellInputs.ofNodes(
+                        candidates.startable().stream().map(named::running).toList())
+                .and(NodeInputs.ofFiles(List.of(directory)));
     }
 
     /** Chooses the programs for the wanted cells, and prints their fates. */

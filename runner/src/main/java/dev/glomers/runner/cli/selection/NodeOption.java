@@ -3,6 +3,7 @@ package dev.glomers.runner.cli.selection;
 import static dev.glomers.runner.cli.selection.NodeText.error;
 
 import dev.glomers.bench.cli.common.HelpHeading;
+import dev.glomers.bench.process.tracer.NodeInputs;
 import dev.glomers.bench.support.Enumeration;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.bench.support.WorkingDirectory;
@@ -84,6 +85,8 @@ public final class NodeOption {
     /** Whether the tests of the experiment have different variables. */
     private boolean choosesVariables;
 
+    private Consumer<NodeInputs> beforeProbes = programs -> {};
+
     public NodeOption() {}
 
     /** The values are as the user would write them behind {@code --node} and {@code --build}. */
@@ -108,6 +111,11 @@ public final class NodeOption {
         } catch (InterruptedException e) {
             throw interrupted();
         }
+    }
+
+    /** The listener gets what the programs of a directory need, before any starts. It does so only if all nodes come from there. */
+    public void beforeProbes(Consumer<NodeInputs> listener) {
+        beforeProbes = listener;
     }
 
     private static UserError interrupted() {
@@ -264,6 +272,9 @@ public final class NodeOption {
             if (!other.arguments().isEmpty()) {
                 directory.candidates().remove(other.executable());
             }
+        }
+        if (builds != null && nodes.size() == 1 && covered.equals(experiment.cells())) {
+            beforeProbes.accept(directory.inputs(named));
         }
         Choice choice = directory.assign(wanted, experiment.cells());
         for (Cell cell : covered) {

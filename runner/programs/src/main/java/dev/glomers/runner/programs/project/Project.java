@@ -135,8 +135,7 @@ public record Project(BuildTool tool, Path root, Path named, BuildSettings setti
 
     /** A prefix for commands that selects a JDK, unless the user has chosen one or the build runs on another machine. */
     String javaHome(Optional<Jdk> jdk) {
-        if (settings.environment().containsKey("JAVA_HOME")
-                || NodeHost.here().isContainerOfMac()) {
+        if (settings.environment().containsKey("JAVA_HOME") || NodeHost.here().isContainerOfMac()) {
             return "";
         }
         return jdk.map(chosen -> "JAVA_HOME=" + ShellWords.quoted(chosen.home()) + " ")
