@@ -71,8 +71,9 @@ final class MacContainerIT {
     @Test
     void onlyTheContainerProbesTheProgramsOfADirectory() throws Exception {
         Path solution = Files.createDirectory(home.resolve("solution"));
-        Path script = Files.copy(
-                Command.project().resolve("bench/src/test/resources/nodes/echo.sh"), solution.resolve("echo.sh"));
+        Path nodes = Command.project().resolve("bench/src/test/resources/nodes");
+        Files.copy(nodes.resolve("node.sh"), solution.resolve("node.sh"));
+        Path script = Files.copy(nodes.resolve("echo.sh"), solution.resolve("echo.sh"));
         assertTrue(script.toFile().setExecutable(true));
 
         String said = run("echo", "--node", "./solution");

@@ -112,9 +112,11 @@ public record NodeDirectory(String text, Path directory, Candidates candidates, 
 
     /** What another machine needs in order to probe and test these programs. */
     NodeInputs inputs(NodeSpec.Command named) {
-        return CellInputs.ofNodes(
-                        candidates.startable().stream().map(named::running).toList())
-                .and(NodeInputs.ofFiles(List.of(directory)));
+        List<NodeSpec.Command> nodes = candidates.all().stream()
+                .filter(Candidate::canStart)
+                .map(named::running)
+                .toList();
+        return CellInputs.ofNodes(nodes).and(NodeInputs.ofFiles(List.of(directory)));
     }
 
     /** Chooses the programs for the wanted cells, and prints their fates. */

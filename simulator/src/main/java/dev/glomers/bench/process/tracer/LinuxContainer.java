@@ -39,7 +39,7 @@ public record LinuxContainer(String image, String id) {
     public static final String TRACER = "/opt/glomers/tracer/build/virtual-time";
 
     /** The variables that describe the programs and directories of one machine. */
-    private static final Pattern OF_THE_MACHINE = Pattern.compile("HOME|HOSTNAME|SHELL|TMPDIR|LANG|.*PATH|.*_HOME"
+    private static final Pattern OF_THE_MACHINE = Pattern.compile("HOME|HOSTNAME|SHELL|TMPDIR|LANG|PATH|.*_HOME"
             + "|GOROOT|VIRTUAL_ENV|(LC|LD|DYLD|_JAVA|JAVA|JDK|DOCKER|XDG|CONDA)_.*|.*[^A-Za-z0-9_].*");
 
     /** Starts the newest Java of the image, and gives it to the nodes too, since the Mac's JDK may have compiled them. */
@@ -148,11 +148,18 @@ public record LinuxContainer(String image, String id) {
         // The user types advice on macOS, which does not have the image's Maelstrom.
         options.add("--env=MAELSTROM_HOME=");
         for (String name : new TreeSet<>(variables.keySet())) {
-            if (!OF_THE_MACHINE.matcher(name).matches()) {
+            boolean leadsElsewhere = name.endsWith("PATH") && !isShared(variables.getOrDefault(name, ""));
+            if (!OF_THE_MACHINE.matcher(name).matches() && !leadsElsewhere) {
                 options.add("--env=" + name);
             }
         }
         return options;
+    }
+
+    /** Whether the container has each directory of a search path, such as {@code PYTHONPATH}. */
+    private static boolean isShared(String searchPath) {
+        return Stream.of(searchPath.split(":", -1))
+                .allMatch(entry -> !entry.startsWith("/") || (entry + "/").startsWith(HOME + "/"));
     }
 
     /**
