@@ -1,6 +1,8 @@
 package dev.glomers.bench.process.tracer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.process.program.SearchPath;
 import java.io.IOException;
@@ -49,5 +51,14 @@ class LinuxContainerTest {
         assertEquals(
                 List.of("--env=GLOMERS_RESULTS=results", "--env=MAELSTROM_HOME=", "--env=DB_PASSWORD"),
                 LinuxContainer.environment(variables));
+    }
+
+    @Test
+    void aSearchPathIsPassedOnlyIfTheContainerHasItsDirectories() {
+        String own = System.getProperty("user.home") + "/solution:lib";
+
+        assertTrue(LinuxContainer.environment(Map.of("PYTHONPATH", own)).contains("--env=PYTHONPATH"));
+        assertFalse(LinuxContainer.environment(Map.of("PYTHONPATH", own + ":/opt/homebrew/lib"))
+                .contains("--env=PYTHONPATH"));
     }
 }
