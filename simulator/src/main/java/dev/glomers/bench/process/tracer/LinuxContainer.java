@@ -87,7 +87,7 @@ public record LinuxContainer(String image, String id) {
         if (Consoles.isTerminal()) {
             command.add("--tty");
         }
-        command.addAll(List.of("--label", ProcessOwner.LABEL + "=" + ProcessOwner.self(), "--entrypoint", "/bin/sh"));
+        command.addAll(List.of("--label", ProcessOwner.LABEL + "=" + ProcessOwner.self()));
         command.addAll(List.of("--security-opt", "seccomp=" + seccompProfile()));
         command.addAll(environment(System.getenv()));
         command.addAll(List.of("--user", owner(HOME), "--workdir", here.toString()));
@@ -101,7 +101,7 @@ public record LinuxContainer(String image, String id) {
         folders(all).forEach(directory -> command.add(mount(directory, directory.toString())));
 
         // shell: the script is constant
-        command.addAll(List.of(id, "-c", NEWEST_JAVA, "java"));
+        command.addAll(List.of("--entrypoint", "/bin/sh", id, "-c", NEWEST_JAVA, "java"));
         command.addAll(List.of("-XX:+UseParallelGC", "-XX:MaxRAMPercentage=50", "-Xlog:disable", javaOption));
         command.add("-D" + SearchPath.INSTALL_ADVICE_PROPERTY + "=add it to the image " + image
                 + ", as docs/experiments.md shows; for Python, Ruby, Node.js, Elixir and Erlang, run " + BUILD);
