@@ -1,6 +1,5 @@
 package dev.glomers.runner.cli.common;
 
-import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.run.NodeBuilds;
 import dev.glomers.runner.run.RunEvent;
 import dev.glomers.runner.support.UserError;
@@ -17,9 +16,7 @@ public abstract class ArchiveCommand extends GlomersCommand {
 
     /** The directory of the archive for what belongs to no run. */
     protected final Path testsDirectory() {
-        Archive opened = archive.open();
-        opened.create();
-        return opened.folder().resolve(TESTS);
+        return archive.open().folder().resolve(TESTS);
     }
 
     /** Builds nodes for a command that makes no run. A build that fails ends the command. */
@@ -36,6 +33,8 @@ public abstract class ArchiveCommand extends GlomersCommand {
 
     private void printBuild(RunEvent event, Consumer<String> partialFailures) {
         if (event instanceof RunEvent.BuildBegan began) {
+            // The build's log may be the archive's first file.
+            archive.open().create();
             terminal().text("Building " + began.node() + ": " + began.build());
         } else if (event instanceof RunEvent.BuildSkipped skipped) {
             err().println(Terminal.printable(skipped.warning()));

@@ -226,6 +226,7 @@ abstract class SingleTestCommand extends ArchiveCommand {
 
     /** Prepares a single run of a test, whose result is printed in this format. */
     final SingleRun singleRun(VerdictFormat format) {
+        archive.open().create();
         return new SingleRun(testsDirectory(), format.get(), terminal(), out(), err());
     }
 
