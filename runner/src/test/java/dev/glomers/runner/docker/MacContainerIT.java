@@ -71,9 +71,13 @@ final class MacContainerIT {
     @Test
     void onlyTheContainerProbesTheProgramsOfADirectory() throws Exception {
         Path solution = Files.createDirectory(home.resolve("solution"));
-        Path nodes = Command.project().resolve("bench/src/test/resources/nodes");
-        Files.copy(nodes.resolve("node.sh"), solution.resolve("node.sh"));
-        Path script = Files.copy(nodes.resolve("echo.sh"), solution.resolve("echo.sh"));
+        Path script = Files.writeString(solution.resolve("echo.sh"), """
+                #!/bin/sh
+                while read -r line; do
+                  echo "$line" | sed 's/"src"/"was"/; s/"dest"/"src"/; s/"was"/"dest"/; s/"msg_id"/"in_reply_to"/
+                    s/"type":"init"/"type":"init_ok"/; s/"type":"echo"/"type":"echo_ok"/'
+                done
+                """);
         assertTrue(script.toFile().setExecutable(true));
 
         String said = run("echo", "--node", "./solution");
