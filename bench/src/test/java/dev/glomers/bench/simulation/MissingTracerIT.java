@@ -2,6 +2,7 @@ package dev.glomers.bench.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.glomers.bench.process.program.Launchers;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,7 @@ class MissingTracerIT {
 
     @Test
     void anExecutableRunsOnTheRealClockOnlyIfTheUserChoosesIt(@TempDir Path directory) throws Exception {
-        Path library = Path.of(Simulation.class
+        Path library = Path.of(Launchers.class
                 .getProtectionDomain()
                 .getCodeSource()
                 .getLocation()
