@@ -102,9 +102,10 @@ def page(rows: list[Row], engines: list[str], version: str, seed: int) -> str:
             shows whether Glomers gives the same verdict on small nodes that have one ordinary mistake, or are correct but unusual."""),
         headline(rows, engines),
         "## Method",
-        prose(f"""`measurements/measure official-verdicts` wrote this page. The nodes and their options are in `measurements/official-verdicts`,
-            and their descriptions are model-labelled. The engines are developed against the first set, and the second set was
-            kept aside. The third consists of nodes that were aimed at weak spots, and the engines are developed against it too.
+        prose(f"""`measurements/measure official-verdicts` wrote this page. The nodes and their options are in
+            `measurements/official-verdicts`, and their descriptions are model-labelled. The engines are developed
+            against the first set, and the second set was kept aside. The third consists of nodes that were aimed at weak spots,
+            and the engines are developed against it too.
             {engine_method}"""),
         prose(f"""Plain Maelstrom is random, so its column counts the passes in {len(rows[0].plain)} tries. An engine agrees if it
             fails a node that always fails there, or passes one that always passes. Every verdict but `valid` is a failure. A node
