@@ -1,5 +1,6 @@
-// Plants one bug in the traced program, for measurements/measure mutants. DISK.md describes the interface. This file is no part
-// of the tracer that users get: the script beside it links it into a second program, with the linker's option --wrap.
+// Plants one bug in the traced program, for measurements/measure mutants. DISK.md describes the interface. This file is
+// no part of the tracer that users get: the script beside it links it into a second program, with the linker's option
+// --wrap.
 #include "base/log.h"
 #include "core/memory.h"
 #include "core/resume.h"
