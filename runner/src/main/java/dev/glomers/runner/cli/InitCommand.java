@@ -57,7 +57,9 @@ import picocli.CommandLine.Parameters;
         """)
 final class InitCommand extends GlomersCommand {
     private static final int MAX_PORT = 65_535;
-    private static final Pattern CHALLENGE = Pattern.compile("[0-9][A-Za-z]?");
+    /** What may be a value of the key {@code challenge}. The reader of the experiment then checks it. */
+    private static final Pattern CHALLENGE = Pattern.compile("[0-9][A-Za-z-]*|all");
+
     static final int DEFAULT_PORT = 8080;
 
     @Parameters(

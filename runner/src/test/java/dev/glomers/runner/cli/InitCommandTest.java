@@ -56,6 +56,15 @@ final class InitCommandTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"all, 0", "3, 0", "3c-fault-tolerant, 0", "3z, 2"})
+    void initTakesWhatTheKeyChallengeTakes(String challenge, int exitCode, @TempDir Path directory) {
+        assertEquals(
+                exitCode,
+                glomers("init", challenge, directory + "/first.yaml", "--node", "/bin/cat"),
+                output::toString);
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             --only 3b --node-count 3,5          | matrix: {node-count: [3, 5]}
             --node /bin/cat --node /bin/sh      | glomers init 3e
