@@ -226,6 +226,21 @@ final class ReuseIT {
     }
 
     @Test
+    void aResultOutlivesTheRunThatCleanHasDeleted() throws IOException {
+        Ended first = run();
+        Path earlier = newest();
+        run();
+
+        Printed cleaned = Printed.by("clean", "--keep=1", "--yes", "--results=" + archive);
+        Ended third = run();
+
+        assertFalse(Files.exists(earlier), cleaned::toString);
+        assertReused(true, third);
+        assertEquals(first.result(), third.result());
+        assertEquals(List.of(), Schemas.complaints(newest()));
+    }
+
+    @Test
     void aMovedArchiveStillKnowsItsResults() throws IOException {
         run();
         archive = Files.move(archive, folder.resolve("moved"));

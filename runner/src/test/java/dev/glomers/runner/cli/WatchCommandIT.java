@@ -1,9 +1,11 @@
 package dev.glomers.runner.cli;
 
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.cli.common.ExitCode;
 import java.io.IOException;
@@ -99,6 +101,27 @@ final class WatchCommandIT {
         assertFalse(Archive.isBeingWritten(runs.get(0)));
         String index = Files.readString(results.resolve("index.html"));
         assertTrue(index.contains(String.valueOf(runs.get(0).getFileName())), "the archive's page leads to them");
+    }
+
+    @Test
+    void theResultsOfAnEarlierRunHoldUntilTheNodeChanges() throws Exception {
+        needs(Need.VIRTUAL_TIME);
+        String node = save("node.sh", echo(RIGHT)).toString();
+        String results = "--results=" + folder.resolve("results");
+        RunnerProcess.start(folder.resolve("run.log"), "run", suite(), "--node", node, results)
+                .expect(ExitCode.MET.code());
+
+        RunnerProcess watch =
+                RunnerProcess.start(folder.resolve("watch.log"), "watch", node, "--experiment", suite(), results);
+        started.add(watch.process());
+        await(watch, "both passed");
+        String firstRound = Files.readString(watch.output());
+        save("node.sh", echo(WRONG));
+
+        assertTrue(firstRound.contains("2 are unchanged"), firstRound);
+        await(watch, "2 failed");
+        watch.process().destroy();
+        watch.expect(ExitCode.TERMINATED.code());
     }
 
     @Test
