@@ -74,9 +74,8 @@ class NodeAnswersIT {
         assertEquals(":net-timeout", Edn.write(BenchRun.error(ops.get(1))));
         assertEquals(OpType.OK, ops.get(2).type(), "until the late reply comes all is well again");
         assertEquals(":net-timeout", Edn.write(BenchRun.error(ops.get(ops.size() - 1))));
-        String late =
-                "Node n0 was muted: it answered c\\d+'s echo 1[0-9.]* s too late: c\\d+ had given up after 5 s, and left\\.\n"
-                        + "Fix: answer within that time, if only with an error\\.";
+        String late = "Node n0 was muted: it answered c\\d+'s echo 1[0-9.]* s after the client's timeout of 5 s\\.\n"
+                + "Fix: answer within that time, if only with an error\\.";
         assertTrue(run.warnings().get(0).matches(late), run::toString);
         assertTrue(
                 run.told()

@@ -114,9 +114,8 @@ class SimulationTest {
         List<String> warnings = simulation.run().warnings();
         assertTrue(
                 warnings.get(0)
-                        .matches(
-                                "Node n0 was muted: it answered c\\d+'s echo 1 s too late: c\\d+ had given up after 5 s,"
-                                        + " and left\\.\nFix: answer within that time, if only with an error\\."),
+                        .matches("Node n0 was muted: it answered c\\d+'s echo 1 s after the client's timeout of 5 s"
+                                + "\\.\nFix: answer within that time, if only with an error\\."),
                 warnings::toString);
     }
 

@@ -127,7 +127,7 @@ final class CompareCommandIT {
         Printed printed = glomers("compare", first, run(1.1), "--add-seeds");
         assertEquals(2, printed.exitCode());
         assertTrue(printed.err().contains("can't get more seeds"), printed.err());
-        assertTrue(printed.out().contains("No clear change in 1 measurement"), printed.out());
+        assertTrue(printed.out().contains("no clear change in 1 measurement"), printed.out());
     }
 
     @Test

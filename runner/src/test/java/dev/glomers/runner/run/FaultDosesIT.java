@@ -155,6 +155,6 @@ final class FaultDosesIT {
     void theScreenSaysThatAFaultMetNothing() throws IOException {
         run("workload: echo\nnode: echo\noptions: {time-limit: 5, nemesis: loss}\nrepeats: 2");
 
-        assertTrue(screen.contains("In 2 tests, loss met no message between nodes."), screen);
+        assertTrue(screen.contains("In 2 tests, the fault loss affected no message"), screen);
     }
 }

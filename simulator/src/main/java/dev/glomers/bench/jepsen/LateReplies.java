@@ -45,16 +45,15 @@ record LateReplies(Scene scene) {
         long waitedNanos = last.completion.timeNanos() - last.invocation.timeNanos();
         String cause = likely.size() == 1
                 ? new LateReply(
-                                        muted.node(),
-                                        answer.client(),
-                                        last.invocation.f(),
-                                        waitedNanos,
-                                        Math.round(at * 1e9) - last.completion.timeNanos(),
-                                        false)
-                                .describe()
-                        + ", and left"
-                : "it answered " + answer.client() + " too late: clients had given up " + likely.size()
-                        + " requests to it by then, after " + Seconds.shown(waitedNanos);
+                                muted.node(),
+                                answer.client(),
+                                last.invocation.f(),
+                                waitedNanos,
+                                Math.round(at * 1e9) - last.completion.timeNanos(),
+                                false)
+                        .describe()
+                : "it answered " + answer.client() + " after " + likely.size()
+                        + " requests had reached their timeout of " + Seconds.shown(waitedNanos);
         String fix = wasDown(muted.node(), last)
                 ? "after a pause or a restart, don't answer requests that have waited"
                 : "answer within that time, if only with an error";

@@ -40,7 +40,7 @@ public record FaultEffect(
         if (requests != null) {
             counts.add("met " + Plural.of(requests, "request"));
         }
-        String effect = metNothing() ? "met nothing" : String.join(" and ", counts);
+        String effect = metNothing() ? "affected nothing" : String.join(" and ", counts);
         if (times == 0) {
             return "The rules of the scenario " + effect + ".";
         }

@@ -266,9 +266,9 @@ public final class Network {
         Optional<LateReply> late = lateReply(packet, now);
         Inbox inbox = inboxes.get(packet.dest());
         if (inbox == null && !(late.isPresent() && (mayAllReplyLate || mayReplyLate.contains(packet.src())))) {
-            throw new NodeMistake(late.map(reply -> new Sentences(
-                            reply.describe() + ", and left", "answer within that time, if only with an error"))
-                    .orElseGet(() -> strayTo(packet)));
+            throw new NodeMistake(
+                    late.map(reply -> new Sentences(reply.describe(), "answer within that time, if only with an error"))
+                            .orElseGet(() -> strayTo(packet)));
         }
         late.ifPresent(lateReplies);
         if (inbox == null) {
@@ -556,10 +556,10 @@ public final class Network {
      */
     public record LateReply(
             String node, String client, String type, long waitedNanos, long lateNanos, boolean isExcused) {
-        /** What the node did: {@code it answered c3's echo 1.2 s too late: c3 had given up after 5 s}. */
+        /** What the node did: {@code it answered c3's echo 1.2 s after the client's timeout of 5 s}. */
         public String describe() {
-            return "it answered " + client + "'s " + type + " " + Seconds.gap(lateNanos) + " too late: " + client
-                    + " had given up after " + Seconds.shown(waitedNanos);
+            return "it answered " + client + "'s " + type + " " + Seconds.gap(lateNanos)
+                    + " after the client's timeout of " + Seconds.shown(waitedNanos);
         }
     }
 

@@ -318,12 +318,12 @@ class NetworkTest {
         runUntil(6_250);
         network.send(answer(6));
         network.send(answer(7));
-        assertEquals(List.of("it answered c1's echo 1.25 s too late: c1 had given up after 5 s"), late);
+        assertEquals(List.of("it answered c1's echo 1.25 s after the client's timeout of 5 s"), late);
         assertEquals(2, network.stats().all().sent(), "it is sent as any other");
         network.detach("c1");
         NodeMistake lost = assertThrows(NodeMistake.class, () -> network.send(answer(7)));
         assertEquals(
-                "it answered c1's echo 1.25 s too late: c1 had given up after 5 s, and left.\n"
+                "it answered c1's echo 1.25 s after the client's timeout of 5 s.\n"
                         + "Fix: answer within that time, if only with an error.",
                 lost.getMessage());
         NodeMistake stray = assertThrows(NodeMistake.class, () -> network.send(answer(6)));

@@ -156,7 +156,8 @@ public enum Metric {
     public String caveat() {
         return switch (this) {
             case OK_FRACTION -> "A cas that finds another value is no success, but served-fraction counts it.";
-            case SERVED_FRACTION -> "Clients that wait send fewer requests, which only throughput shows.";
+            case SERVED_FRACTION ->
+                "This share leaves out requests that waiting clients never sent. The metric throughput shows them.";
             case THROUGHPUT -> "Throughput is not capacity, since clients keep to the option rate.";
             case DOWNTIME, LONGEST_OUTAGE ->
                 "An outage is 1 s or more in which no node serves a request. For failover, see recovers.majority.";

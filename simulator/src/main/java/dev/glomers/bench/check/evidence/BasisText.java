@@ -107,7 +107,7 @@ public final class BasisText {
         Fault fault = Fault.of(count.fault()).orElse(null);
         Long messages = count.messages();
         if (fault != null && fault.reach() == FaultReach.MESSAGES && count.metNothing()) {
-            return Plural.of(count.times(), count.fault() + " fault") + " that met no messages";
+            return Plural.of(count.times(), count.fault() + " fault") + " that affected no messages";
         }
         if (fault != null && fault.reach() != FaultReach.MESSAGES) {
             return Plural.of(count.times(), fault.noun()) + dropped(messages);
@@ -124,7 +124,7 @@ public final class BasisText {
         return " that dropped " + (messages == 0 ? "no messages" : Plural.of(messages, "message"));
     }
 
-    /** Names the faults that met no message in some of these tests, with a space before it. Empty if there are none. */
+    /** Says in how many of these tests a fault affected no message, with a space before it. Empty if there are none. */
     public static String metNothing(List<VerdictBasis> all) {
         List<String> faults = all.stream()
                 .flatMap(basis -> basis.faults().stream())
@@ -137,7 +137,11 @@ public final class BasisText {
                 .count();
         return faults.isEmpty()
                 ? ""
-                : " In " + Plural.of(tests, "test") + ", " + and(faults) + " met no message between nodes.";
+                : " In %s, %s affected no message, so %s nothing about it."
+                        .formatted(
+                                Plural.of(tests, "test"),
+                                faults.size() == 1 ? "the fault " + faults.get(0) : "a network fault",
+                                tests == 1 ? "that test says" : "these tests say");
     }
 
     /** The second sentence, with a space before it. Empty if nothing is missing. */

@@ -71,7 +71,8 @@ record Caveats(Finding finding) {
                     double mean = tests.mean(finding.scale());
                     return mean < Math.min(hop, lowestLimit) && mean + hop >= lowestLimit;
                 })) {
-            caveats.add("The limit may hold only because reads wait behind other messages, unless overtaking is on.");
+            caveats.add(
+                    "The limit may hold only because reads wait behind slower messages. See glomers help overtaking.");
         }
         return caveats;
     }
@@ -85,8 +86,8 @@ record Caveats(Finding finding) {
                     "The figures are " + (finding.scale().isLogarithmic() ? "geometric " : "") + "means of the tests.");
         }
         if (isBelowOneHop()) {
-            notes.add("Stable latency is a lower bound, and in places below one hop. To tighten it, raise rate"
-                    + (waitsInLine() ? " and turn on overtaking." : "."));
+            notes.add("Values take at least this long to reach all nodes. The figures get more exact with a higher rate"
+                    + (waitsInLine() ? " or, on the simulator, with the option overtaking." : "."));
         }
         // The name of a case does not show the arguments on which its verdicts depend.
         Map<String, List<CellRecord>> cases = CellGroup.by(finding.summary().cells(), CellRecord::name);
@@ -102,15 +103,16 @@ record Caveats(Finding finding) {
             notes.add(metric.caveat());
         }
         if (ChangeRule.isLatency(metric) && hasMeanBelow(test -> 1)) {
-            notes.add("Latencies that differ by less than 1 ms count as level.");
+            notes.add("Latencies that differ by less than 1 ms count as equal.");
         }
         finding.summary()
                 .designs()
                 .map(this::untouched)
                 .filter(names -> !names.isEmpty())
-                .ifPresent(names -> notes.add("No fault met a message of " + Enumeration.and(names) + "."));
+                .ifPresent(names -> notes.add("No fault affected a message of " + Enumeration.and(names) + "."));
         if (waitsInLine() && metric.isResponseTime() && hasMeanBelow(test -> HELD_LATENCIES * longestHoldMs(test))) {
-            notes.add("Operation latency includes waits behind other messages, unless overtaking is on.");
+            notes.add(
+                    "These latencies include the time that a request waits behind slower messages. See glomers help overtaking.");
         }
         return notes;
     }

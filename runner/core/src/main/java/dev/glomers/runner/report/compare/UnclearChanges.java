@@ -17,21 +17,20 @@ final class UnclearChanges {
         if (undecided.isEmpty()) {
             return "";
         }
+        int repeats =
+                undecided.stream().mapToInt(it -> it.change().repeats()).max().orElseThrow();
+        String advice = repeats < ChangeRule.FEWEST_REPEATS
+                ? " With " + Plural.of(repeats, "repeat") + ", the noise is unknown: most metrics need "
+                        + ChangeRule.FEWEST_REPEATS + " in both runs to show any change."
+                : " More repeats may show one.";
         // A lack of repeats must not hide a large change.
         String suspect = run.suspects()
                 .findFirst()
                 .map(JudgedMetric::row)
-                .map(it -> " Even %s → %s may be chance (%s, in %s)."
-                        .formatted(it.before(), it.after(), it.what(), it.where()))
+                .map(it -> " One candidate is the %s in %s: it went from %s to %s."
+                        .formatted(it.what(), it.where(), it.before(), it.after()))
                 .orElse("");
-        String beginning = "No clear change in " + Plural.of(undecided.size(), "measurement") + "." + suspect;
-
-        int repeats =
-                undecided.stream().mapToInt(it -> it.change().repeats()).max().orElseThrow();
-        if (repeats < ChangeRule.FEWEST_REPEATS) {
-            return beginning + " With " + Plural.of(repeats, "repeat") + ", the noise is unknown: most metrics need "
-                    + ChangeRule.FEWEST_REPEATS + " in both runs to show any change.";
-        }
-        return beginning + " More repeats may show one.";
+        return "The repeats show no clear change in " + Plural.of(undecided.size(), "measurement") + "." + advice
+                + suspect;
     }
 }

@@ -242,7 +242,7 @@ final class ComparisonReportTest {
     void aChangeThatMayBeChanceIsNoRegressionHoweverGreat() {
         ComparisonReport report = compare(run(seeds(1, 9, 2, 8, 3, 7)), run(seeds(2, 9, 3, 9, 8, 7)));
         assertEquals(0, report.regressions());
-        assertTrue(report.as(Format.TEXT).contains("No clear change in 1 measurement."), report.as(Format.TEXT));
+        assertTrue(report.as(Format.TEXT).contains("no clear change in 1 measurement."), report.as(Format.TEXT));
     }
 
     @Test
