@@ -16,7 +16,7 @@ const icon = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 16 16"><path 
 const published = [...read('results/README.md').matchAll(/\]\(([\w-]+\/\w+)\/report\.md\)/g)].map(([, run]) => `results/${run}`)
 
 /** The Markdown in these directories is no part of the site, so links to it lead to the repository. */
-const sources = ['bench', 'checkers', 'docker', 'runner']
+const sources = ['applications', 'bench', 'checkers', 'docker', 'runner', 'simulator']
 
 /** An address of a heading, as GitHub has it. */
 const slugify = (heading) =>
@@ -84,7 +84,7 @@ export default {
   base,
   srcDir: project,
   // The reports of runs, in results/EXPERIMENT/RUN, are no pages of VitePress. See docs/site/build.
-  srcExclude: [`{.*,${sources.join(',')},store,target}/**`, 'node/{src,target}/**', 'results/*/*/**/*.md'],
+  srcExclude: [`{.*,${sources.join(',')},store,target}/**`, 'node/{src,target}/**', 'results/!(studies)/*/**/*.md'],
   outDir: join(project, 'target/site'),
   cacheDir: join(here, '../node_modules/.cache'),
   rewrites: (page) => page.replace(/README\.md$/, 'index.md'),
