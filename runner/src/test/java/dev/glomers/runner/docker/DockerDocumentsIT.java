@@ -28,7 +28,7 @@ final class DockerDocumentsIT {
 
     /**
      * Changes some words of the commands. Images get other names, since this machine may have an image {@code glomers}.
-     * Builds get the release of the tests, and experiments run only one cell.
+     * Builds get the release of the tests, and experiments run only one cell. A solution takes the place of the working directory.
      */
     private static final String CHANGES = """
             set -eu
@@ -42,6 +42,7 @@ final class DockerDocumentsIT {
                   glomers) words+=("$IMAGE") ;;
                   my/image) words+=("$IMAGE-own") ;;
                   gossip-glomers) words+=(gossip-glomers --only 1-echo) ;;
+                  "$PWD:/work") words+=("$SOLUTION:/work") ;;
                   build) words+=(build "${build[@]}") ;;
                   *) words+=("$word") ;;
                 esac
@@ -83,10 +84,19 @@ final class DockerDocumentsIT {
         Command.of("bash", "-c", CHANGES + script.replace("./glomers ", "glomers "))
                 .with("IMAGE", IMAGE)
                 .with("SHA256", MaelstromImage.sha256())
+                .with("SOLUTION", solution().toString())
                 .with("PROJECT", Command.project().toString())
                 .in(script.contains(OWN) ? withNodeAndDockerfile() : MaelstromImage.context())
                 .run()
                 .expect(0);
+    }
+
+    /** A folder with a node for challenge 1, to which any user of a container can write. */
+    private static Path solution() throws IOException {
+        Path folder =
+                Files.createDirectories(Path.of("target", "documented-solution").toAbsolutePath());
+        Files.writeString(folder.resolve("echo.py"), Files.readString(LanguagesIT.NODES.resolve("echo.py")));
+        return Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
     }
 
     /** A folder with the Dockerfile of the page, and with a node that needs the package from it. */
