@@ -98,6 +98,11 @@ final class Setup {
         if (fixed(cells, "workload").equals(fixed(cells, "program"))) {
             names.remove("workload");
         }
+        // A case without faults may have inherited their schedule from its experiment.
+        if (fixed(cells, TestOption.NEMESIS.label()).equals(Optional.of(Axes.NONE))) {
+            names.remove(TestOption.NEMESIS_INTERVAL.label());
+            names.remove(TestOption.NEMESIS_TIMING.label());
+        }
         names.forEach(name -> fixed(cells, name).ifPresent(value -> facts.add(SettingWords.label(name, value))));
         Axes.of(cells).forEach(axis -> facts.add(SettingWords.label(axis, listed(Axes.values(cells, axis), " or "))));
         facts.add(repeats(CellGroup.of(cells)));
