@@ -9,6 +9,7 @@ import dev.glomers.runner.cli.help.Catalog;
 import dev.glomers.runner.cli.help.EntryText;
 import dev.glomers.runner.cli.help.HelpEntry;
 import dev.glomers.runner.cli.help.Topic;
+import dev.glomers.runner.experiment.ChallengeCase;
 import dev.glomers.runner.support.UserError;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,7 +116,8 @@ final class HelpCommand extends GlomersCommand {
     }
 
     private static UserError unknown(String name, Catalog catalog) {
-        List<String> near = catalog.near(name, Overview.names());
+        List<String> near =
+                ChallengeCase.looksLikeName(name) ? List.of(ChallengeCase.KEY) : catalog.near(name, Overview.names());
         List<String> lists = Stream.of(Topic.values()).map(Topic::label).toList();
 
         StringBuilder message = new StringBuilder("glomers help: found no entry named \"" + name + "\"\n");

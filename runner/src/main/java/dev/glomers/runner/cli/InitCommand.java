@@ -12,6 +12,7 @@ import dev.glomers.runner.cli.common.Home;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.selection.ComposeFile;
 import dev.glomers.runner.cli.selection.ExperimentArgument;
+import dev.glomers.runner.experiment.ChallengeCase;
 import dev.glomers.runner.experiment.ExperimentReader;
 import dev.glomers.runner.init.ApiSource;
 import dev.glomers.runner.init.WorkloadGeneration;
@@ -27,7 +28,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -57,9 +57,6 @@ import picocli.CommandLine.Parameters;
         """)
 final class InitCommand extends GlomersCommand {
     private static final int MAX_PORT = 65_535;
-    /** What may be a value of the key {@code challenge}. The reader of the experiment then checks it. */
-    private static final Pattern CHALLENGE = Pattern.compile("[0-9][A-Za-z-]*|all");
-
     static final int DEFAULT_PORT = 8080;
 
     @Parameters(
@@ -191,7 +188,7 @@ final class InitCommand extends GlomersCommand {
         List<Path> others = new ArrayList<>();
         for (Path path : paths) {
             // Solvers name their directories after the challenges.
-            if (CHALLENGE.matcher(path.toString()).matches()
+            if (ChallengeCase.looksLikeName(path.toString())
                     && DefaultFiles.in(path).isEmpty()) {
                 challenges.add(path.toString().toLowerCase(Locale.ROOT));
             } else if (Files.isDirectory(path)) {

@@ -72,6 +72,8 @@ final class HelpCommandTest {
     @CsvSource({
         "partiton, Related names: partition",
         "options.rate, Related names: rate",
+        "3C, Related names: challenge",
+        "strategy, node.args",
         "zzzz, 'Lists of names: all, keys'"
     })
     void anUnknownNameGetsAdvice(String name, String advice) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * A case of the built-in experiment with the Gossip Glomers challenges, from which the key {@code challenge} lets a
@@ -22,11 +23,17 @@ import java.util.Set;
  *
  * @param entries its workload, options and expectations. They all have the position of the user's key
  */
-record ChallengeCase(String name, Yaml.Mapping entries) {
-    static final String KEY = "challenge";
+public record ChallengeCase(String name, Yaml.Mapping entries) {
+    public static final String KEY = "challenge";
 
     private static final String FILE = "gossip-glomers.yaml";
     private static final String ALL = "all";
+    private static final Pattern NAME = Pattern.compile("[0-9][A-Za-z-]*|" + ALL);
+
+    /** Whether a word has the form of a value of the key. Only {@link #read} knows whether there is such a challenge. */
+    public static boolean looksLikeName(String word) {
+        return NAME.matcher(word).matches();
+    }
 
     /** The cases that a value of the key names. Each mistake is reported, and names none. */
     static List<ChallengeCase> read(Yaml value, ExperimentFiles files) {

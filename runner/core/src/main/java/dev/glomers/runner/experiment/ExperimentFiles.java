@@ -47,6 +47,11 @@ public record ExperimentFiles(Path bundled) {
         return in(bundled);
     }
 
+    /** Whether a file is one of {@link #ours}, or a copy of one. An installed Glomers finds such copies in a clone. */
+    public boolean isOurs(Path file) {
+        return ours().stream().anyMatch(ours -> isSame(ours, file));
+    }
+
     public List<String> names() {
         return ours().stream().map(ExperimentFiles::nameOf).distinct().toList();
     }

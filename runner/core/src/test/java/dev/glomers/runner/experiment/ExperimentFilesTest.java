@@ -1,6 +1,8 @@
 package dev.glomers.runner.experiment;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,6 +37,14 @@ final class ExperimentFilesTest {
         Path file = here.resolve(name);
         Files.createDirectories(file.getParent());
         return Files.writeString(file, text);
+    }
+
+    @Test
+    void onlyAnUnchangedCopyCountsAsOurs() throws IOException {
+        ExperimentFiles files = new ExperimentFiles(ours);
+
+        assertTrue(files.isOurs(write("experiments/broadcast.yaml", "ours")));
+        assertFalse(files.isOurs(write("experiments/echo.yaml", "changed")));
     }
 
     /** The file, and the doubt behind a blank; or why there is none. */

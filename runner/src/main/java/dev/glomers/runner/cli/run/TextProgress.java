@@ -111,7 +111,7 @@ final class TextProgress implements ProgressOption.Progress {
 
     private String result(CellEnded test) {
         String result =
-                test.status().label() + (test.isReused() ? ", as known" : " in " + Timing.show(test.durationS()));
+                test.status().label() + (test.isReused() ? ", unchanged" : " in " + Timing.show(test.durationS()));
         Double searchBegan = raceSearches.get(test.cell());
         if (searchBegan != null) {
             String failed = test.status() == CellStatus.VALID ? "" : ", which failed it";

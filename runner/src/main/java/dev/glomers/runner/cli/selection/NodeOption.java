@@ -221,9 +221,7 @@ public final class NodeOption {
     /** Nobody expects the fixed arguments in our own experiments to reach their node, so these are not named. */
     private static Optional<Problem> dropped(
             Experiment experiment, List<Cell> cells, Function<Cell, List<Variant>> variants) {
-        Path file = experiment.file().toAbsolutePath().normalize();
-        boolean isOurs = Home.find().experiments().ours().stream()
-                .anyMatch(ours -> ours.toAbsolutePath().normalize().equals(file));
+        boolean isOurs = Home.find().experiments().isOurs(experiment.file());
         Set<String> dropped = new LinkedHashSet<>();
         for (Cell cell : cells) {
             for (Variant variant : variants.apply(cell)) {

@@ -59,8 +59,8 @@ public record TracerProgram(Path file) {
             return Optional.of("virtual time " + LinuxContainer.whyNot(LinuxContainer.IMAGE));
         }
         if (!Files.isExecutable(file)) {
-            return Optional.of(
-                    "found no " + file + "; build it with make -C tracer, which needs Linux on x86-64 or arm64");
+            return Optional.of("the tracer " + file + " is missing; build it with make -C tracer, which needs make and"
+                    + " a C compiler, on Linux on x86-64 or arm64");
         }
         return problemWith(List.of());
     }
