@@ -100,7 +100,7 @@ final class SiteIT {
     private static boolean isOfTheDocumentation(Path file) {
         boolean isReport = SITE.relativize(file).getNameCount() > 2
                 && file.startsWith(SITE.resolve("results"))
-                && !file.startsWith(SITE.resolve("results/studies/finds"));
+                && !file.startsWith(SITE.resolve("results/studies"));
         return file.toString().endsWith(".html") && !isReport && !file.endsWith("404.html");
     }
 

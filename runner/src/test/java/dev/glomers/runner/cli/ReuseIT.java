@@ -232,9 +232,9 @@ final class ReuseIT {
         run();
 
         Printed cleaned = Printed.by("clean", "--keep=1", "--yes", "--results=" + archive);
+        assertFalse(Files.exists(earlier), cleaned::toString);
         Ended third = run();
 
-        assertFalse(Files.exists(earlier), cleaned::toString);
         assertReused(true, third);
         assertEquals(first.result(), third.result());
         assertEquals(List.of(), Schemas.complaints(newest()));
