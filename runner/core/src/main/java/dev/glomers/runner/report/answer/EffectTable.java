@@ -32,7 +32,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** {@code effects.csv}: what each condition does to each key metric of each program, and what the design does. Findings have the same rule. */
+/**
+ * {@code effects.csv}: what each condition does to each key metric of each program, and what the design does. Scripts rely on its means, so
+ * it has those of {@link ChangeRule}, as {@code compare} does, and not those of findings.
+ */
 public final class EffectTable {
     public static final String FILE = "effects.csv";
 
@@ -41,6 +44,16 @@ public final class EffectTable {
 
     /** @param where the faults of the compared settings, as in {@code nemesis=partition}; empty unless they vary, too */
     private record Effect(Comparison comparison, int level, String where, MetricChange change) {
+        static Effect of(Comparison comparison, int level, String where) {
+            List<Contrast> settings = comparison.factorial().contrasts(0, level);
+            return new Effect(comparison, level, where, ChangeRule.USUAL.judge(comparison.metric(), settings));
+        }
+
+        boolean hasGeometricMeans() {
+            return ChangeRule.hasGeometricMeans(
+                    change.metric(), comparison.factorial().contrasts(0, level));
+        }
+
         String value(int ofLevel) {
             List<CellRecord> tests = comparison
                     .settings()
@@ -100,12 +113,9 @@ public final class EffectTable {
             List<Integer> all = IntStream.range(0, summary.by().size()).boxed().toList();
             for (Metric metric : summary.metrics()) {
                 Comparison.of(summary, contests, all, MeanScale.of(metric, new CellGroup(alike).figures(metric)))
-                        .ifPresent(comparison -> {
-                            List<MetricChange> changes = comparison.effects(0);
-                            IntStream.range(1, changes.size())
-                                    .forEach(level ->
-                                            effects.add(new Effect(comparison, level, where, changes.get(level))));
-                        });
+                        .ifPresent(comparison -> IntStream.range(
+                                        1, comparison.values().size())
+                                .forEach(level -> effects.add(Effect.of(comparison, level, where))));
             }
         }
         return effects;
@@ -131,17 +141,11 @@ public final class EffectTable {
         row.put("ratio:low", rounded(interval.map(Interval::low).orElse(Double.NaN)));
         row.put("ratio:high", rounded(interval.map(Interval::high).orElse(Double.NaN)));
         row.put("p-value", rounded(estimate.map(EffectTable::pValue).orElse(Double.NaN)));
-        row.put("evidence", change.isClear() ? "clear" : estimate.isEmpty() && isLarge(effect) ? "consistent" : "none");
+        row.put("evidence", !change.isClear() ? "none" : estimate.isPresent() ? "clear" : "consistent");
         row.put("difference:low", rounded(change.interval().map(Interval::low).orElse(Double.NaN)));
         row.put("difference:high", rounded(change.interval().map(Interval::high).orElse(Double.NaN)));
-        row.put("kind-of-mean", effect.comparison().factorial().scale().isLogarithmic() ? "geometric" : "arithmetic");
+        row.put("kind-of-mean", effect.hasGeometricMeans() ? "geometric" : "arithmetic");
         return row;
-    }
-
-    /** Without enough repeats for an interval, whether {@code compare} would trust the change for its size. */
-    private static boolean isLarge(Effect effect) {
-        List<Contrast> settings = effect.comparison().factorial().contrasts(0, effect.level());
-        return ChangeRule.USUAL.judge(effect.change().metric(), settings).isClear();
     }
 
     /** With at most six decimals, because a CSV number has no exponent. */

@@ -14,6 +14,7 @@ import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.report.answer.SyntheticMatrix.Setting;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -80,6 +81,25 @@ final class EffectTableTest {
         assertEquals(
                 List.of("strategy gossip epoch 5 consistent", "strategy gossip tree 3 consistent"),
                 found(runOf(cells), "condition", "from", "to", "ratio", "evidence"));
+    }
+
+    @Test
+    void theMeansOfASingleSettingAreArithmetic() throws IOException {
+        List<CellRecord> cells = new ArrayList<>();
+        List<Integer> messages = List.of(1, 2, 9);
+        for (int nodes : List.of(3, 5)) {
+            for (int repeat = 0; repeat < messages.size(); repeat++) {
+                cells.add(SampleCells.at(Map.of("node-count", "" + nodes, "repeat", "" + (repeat + 1)))
+                        .with(MSGS_PER_OP, nodes * messages.get(repeat))
+                        .record());
+            }
+        }
+
+        CSVRecord row = rows(runOf(cells)).get(0);
+
+        assertEquals(
+                List.of("12", "20", "arithmetic"),
+                Stream.of("before", "after", "kind-of-mean").map(row::get).toList());
     }
 
     @Test
