@@ -15,10 +15,11 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.OutputType;
 
 /**
- * Runs the README's experiment, and opens its report. Pixels depend on a machine's fonts, so a golden file holds the title, the first sentence
- * and the table of the README's picture. With {@code -Dgolden=write}, the test writes both that file and the picture.
+ * Keeps the README's pictures of reports current. Pixels depend on a machine's fonts, so the tests compare the text in the pictures. With
+ * {@code -Dgolden=write}, they write the pictures.
  */
 @NeedsChromium
 @Timeout(900)
@@ -26,6 +27,48 @@ final class ReadmeInBrowserIT {
     private static final String COMMAND = "glomers run designs.yaml --seed 7";
     private static final Path PICTURE = Path.of("../docs/pictures/report.png");
     private static final Pattern REPORT = Pattern.compile("(?m)^Report: (.*)$");
+    private static final Path FINDINGS = Path.of("../docs/pictures/findings.png");
+    private static final Pattern PUBLISHED = Pattern.compile("(results/matrix/\\w+)/report\\.md");
+
+    /** Puts the first finding about each axis into one row, with its sentence and its chart. */
+    private static final String ROW_OF_FINDINGS = """
+            const titles = {'g-counter': 'Node count: a counter', 'lin-kv': 'Latency: Raft', broadcast: 'Faults: broadcast by gossip'};
+            const row = document.createElement('div');
+            row.id = 'picture';
+            row.style = 'display: grid; grid-template-columns: 350px 350px 430px; gap: 12px; padding: 8px; width: max-content';
+            for (const [name, title] of Object.entries(titles)) {
+              const heading = [...document.querySelectorAll('h2')].find(it => it.firstChild.textContent.trim() === name);
+              const finding = heading.nextElementSibling;
+              const claim = finding.querySelector('.claim');
+              claim.style = 'font-size: 18px; font-weight: 400; min-height: 7em';
+              heading.textContent = title;
+              heading.style = 'margin: 0 0 6px';
+              finding.replaceChildren(heading, claim, finding.querySelector('.chart'));
+              finding.style.margin = 0;
+              row.append(finding);
+            }
+            document.body.prepend(row);
+            return row.id;
+            """;
+
+    @Test
+    void theFindingsAreThoseOfThePublishedReport() throws Exception {
+        String readme = Files.readString(Path.of("../README.md"));
+        Matcher link = PUBLISHED.matcher(readme);
+        assertTrue(link.find(), "The README must link to the published report of the matrix.");
+
+        try (Browser browser = Browser.start()) {
+            browser.open(Path.of("..", link.group(1), "report.html"), 1280).script(ROW_OF_FINDINGS);
+            if ("write".equals(System.getProperty("golden"))) {
+                Files.write(FINDINGS, browser.the("#picture").getScreenshotAs(OutputType.BYTES));
+            }
+            String shown = String.join(" ", browser.texts("#picture .claim")).replaceAll("(?U)\\s+", " ");
+            String image = "![" + shown + "](docs/pictures/findings.png)";
+            assertTrue(
+                    readme.contains(image),
+                    "Write the picture with -Dgolden=write, and show it in the README as " + image);
+        }
+    }
 
     @Test
     void thePictureShowsTheReportOfTheExperimentAboveIt(@TempDir Path directory) throws Exception {
