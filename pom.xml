@@ -105,7 +105,7 @@
          serial collector with NeverActAsServerClassMachine, which does not conflict with a collector in MAVEN_OPTS. It turns off
          PrintWarnings, since JDK 26 calls that option deprecated, and allows the use of Unsafe and of final fields for which
          newer JDKs would warn about Maven's own libraries. -->
-    <tests.jvm>-XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=128m -XX:+UseTransparentHugePages -Xlog:pagesize=off</tests.jvm>
+    <tests.jvm>-XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=128m -XX:+UseTransparentHugePages -Xlog:pagesize=off</tests.jvm>
     <!-- Java takes the encoding of file names from the locale. Tests get one with UTF-8, as node/bin/launch gives it to Glomers. -->
     <tests.locale>C.UTF-8</tests.locale>
     <!-- The tag of the integration tests that run by default. A profile that clears it runs all. -->
