@@ -79,12 +79,18 @@ class ClustersIT {
 
     @Test
     @Tag("long")
-    void redisLosesWhatItHasAcknowledged(@TempDir Path directory) {
+    void redisLosesWhatItHasAcknowledged(@TempDir Path directory) throws IOException {
         needs(Need.NAMESPACES, Need.program("redis-server"));
-        BenchRun run = run(
-                directory,
-                "../experiments/hunts/servers/redis/sentinel/redis_sentinel.py",
-                "-w g-set --rate 20 --time-limit 40 --seed 1 --nemesis partition");
+        // Only a failover loses writes, and some seeds give none, as when the sentinels elect no leader.
+        int seed = 0;
+        BenchRun run;
+        do {
+            seed++;
+            run = run(
+                    Files.createDirectory(directory.resolve("seed-" + seed)),
+                    "../experiments/hunts/servers/redis/sentinel/redis_sentinel.py",
+                    "-w g-set --rate 20 --time-limit 40 --nemesis partition --seed " + seed);
+        } while (run.exitCode() == 0 && seed < 5);
 
         assertEquals(1, run.exitCode(), run::toString);
         assertTrue(run.text("results.edn").matches("(?s).*:lost-count [1-9].*"), run::toString);
