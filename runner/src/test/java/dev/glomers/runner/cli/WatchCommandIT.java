@@ -115,6 +115,7 @@ final class WatchCommandIT {
                 RunnerProcess.start(folder.resolve("watch.log"), "watch", node, "--experiment", suite(), results);
         started.add(watch.process());
         await(watch, "both passed");
+        await(watch, "Ctrl-C"); // in the last sentence of a round
         String firstRound = Files.readString(watch.output());
         save("node.sh", echo(WRONG));
 
