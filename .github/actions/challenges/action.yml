@@ -76,7 +76,7 @@ runs:
       uses: actions/upload-artifact@v7
       with:
         name: ${{ steps.glomers.outputs.artifact }}
-        # The raw files can have the values of variables that the nodes inherit.
+        # The raw files have what the nodes have printed, including any secrets.
         path: |
           ${{ inputs.results }}
           !${{ inputs.results }}/**/store/**

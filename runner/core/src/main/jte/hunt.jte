@@ -151,7 +151,7 @@
 @endfor
 </dl>
 <details><summary>The experiment</summary>
-<pre>${manifest.source()}</pre>
+<pre>${manifest.publishedSource()}</pre>
 </details>
 </section>
 </main>`)

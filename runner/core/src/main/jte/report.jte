@@ -167,7 +167,7 @@ $unsafe{Chart.shapes()}
 </details>
 <details>
 <summary>The experiment file</summary>
-<pre>${manifest.source()}</pre>
+<pre>${manifest.publishedSource()}</pre>
 </details>
 <details>
 <summary>What the metrics measure</summary>

@@ -336,6 +336,7 @@ class BenchIT {
                             "messages.svg",
                             "node-logs",
                             "plan.json",
+                            "plan.json.private",
                             "rate.svg",
                             "results.edn",
                             "spacetime.html",
@@ -385,6 +386,7 @@ class BenchIT {
                             "jepsen.log",
                             "node-logs",
                             "plan.json",
+                            "plan.json.private",
                             "results.edn"),
                     files.map(file -> file.getFileName().toString()).sorted().toList());
         }
@@ -402,6 +404,7 @@ class BenchIT {
                             "jepsen.log",
                             "node-logs",
                             "plan.json",
+                            "plan.json.private",
                             "results.edn",
                             "spacetime.html"),
                     files.map(file -> file.getFileName().toString()).sorted().toList());

@@ -13,14 +13,15 @@ import java.util.regex.Pattern;
  * A value of the user's that results must not contain.
  *
  * @param name identifies the value within its source
- * @param source the absolute path of the file through which a replay finds the value again; empty if Java code has it
+ * @param source the absolute path of the file through which a replay finds the value again; empty if the shell or Java code has it
  */
 public record Secret(String name, String value, Kind kind, Optional<Path> source) {
     /** Matches a {@link #reference}. Its group is the name. */
     public static final Pattern REFERENCE = Pattern.compile("\\[secret:([\\w.-]+)]");
 
     private static final Pattern CREDENTIAL_NAME = Pattern.compile(
-            "(?i).*(pass(word|wd|phrase|code)?|pwd?|secret|token|[_-]key|apikey|credentials?|authorization|cookie)\\d*");
+            "(?i).*(pass(word|wd|phrase|code)?|pwd?|secret|token|[_-]key|apikey|credentials?|authorization|cookie"
+                    + "|(?<![a-z])pin)\\d*");
 
     /** These defaults protect nothing, and messages are full of them. */
     private static final Pattern WELL_KNOWN = Pattern.compile(
@@ -28,6 +29,9 @@ public record Secret(String name, String value, Kind kind, Optional<Path> source
 
     private static final Pattern WORD = Pattern.compile("[A-Z]?[a-z]{1,11}");
     private static final Pattern PATH = Pattern.compile("\\.{1,2}/|/[a-z]+/");
+    /** A random key in Base64 can begin like a path, but has many capitals. */
+    private static final Pattern BASE64_KEY = Pattern.compile("(?=(?:[^A-Z]*+[A-Z]){4})[A-Za-z0-9+/]{16,}={0,2}");
+
     private static final Pattern NUMBER = Pattern.compile("[\\d.:-]{1,15}");
     private static final Pattern PASSWORD_IN_URL = Pattern.compile("://[^\\s:/@]*+:([^\\s/]+)@");
     private static final Pattern SEPARATORS = Pattern.compile("(?:[\\s\"',;&]|=(?=[^=\\s])|\\\\n)++");
@@ -107,13 +111,18 @@ public record Secret(String name, String value, Kind kind, Optional<Path> source
         return text.length() >= (isNumber ? MIN_LENGTH : isWord ? MIN_CREDENTIAL_WORD : MIN_CREDENTIAL);
     }
 
+    /** Whether the name or the value shows that this is confidential, or has a part that is. */
+    public boolean looksConfidential() {
+        return kind == Kind.CREDENTIAL || withParts().stream().anyMatch(Secret::isDistinctive);
+    }
+
     /** Whether our own text may contain the value by chance. */
     boolean isPhrase() {
         return PHRASE.matcher(value.strip()).matches();
     }
 
     private static boolean isPath(String text) {
-        return PATH.matcher(text).lookingAt();
+        return PATH.matcher(text).lookingAt() && !BASE64_KEY.matcher(text).matches();
     }
 
     /**
@@ -122,10 +131,7 @@ public record Secret(String name, String value, Kind kind, Optional<Path> source
      */
     public List<Secret> withParts() {
         List<Secret> all = new ArrayList<>(List.of(this));
-        Matcher url = PASSWORD_IN_URL.matcher(value);
-        if (url.find() && !url.group(1).startsWith("$")) {
-            all.add(part("password", url.group(1), Kind.CREDENTIAL));
-        }
+        passwordInUrl(value).ifPresent(password -> all.add(part("password", password, Kind.CREDENTIAL)));
         passwordOfBasicLogin().ifPresent(password -> all.add(part("password", password, Kind.CREDENTIAL)));
         boolean isConfidential = kind != Kind.TEXT && kind != Kind.SETTING;
         String[] words = SEPARATORS.split(value, -1);
@@ -142,6 +148,16 @@ public record Secret(String name, String value, Kind kind, Optional<Path> source
             all.addAll(keysIn(words[i], number));
         }
         return all;
+    }
+
+    /** The password of the first URL in a text that has one, unless that is a variable or a reference. */
+    public static Optional<String> passwordInUrl(String text) {
+        Matcher url = PASSWORD_IN_URL.matcher(text);
+        return url.find()
+                        && !url.group(1).startsWith("$")
+                        && !REFERENCE.matcher(url.group(1)).matches()
+                ? Optional.of(url.group(1))
+                : Optional.empty();
     }
 
     private List<Secret> keysIn(String word, String number) {

@@ -5,11 +5,14 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The secrets that this process has read. Whoever reads one adds it here, and whoever shows, shortens or archives a
@@ -24,6 +27,9 @@ public final class Secrets {
 
     private static final Set<String> NAMES = new TreeSet<>();
     private static volatile List<Spelling> spellings = List.of();
+
+    /** Null until a service has issued a token. */
+    private static volatile @Nullable IssuedTokens issued;
 
     private Secrets() {}
 
@@ -41,6 +47,19 @@ public final class Secrets {
         spellings = List.copyOf(all);
     }
 
+    /** Masks a value that a service has issued at a login, such as a token or a session's cookie. No plan contains it. */
+    public static synchronized void addIssued(String name, String value) {
+        Secret.Kind kind = Secret.isCredential(name) ? Secret.Kind.CREDENTIAL : Secret.Kind.SETTING;
+        Secret whole = new Secret(name, value, kind, Optional.empty());
+        for (Secret part : isMasked(whole) ? List.of(whole) : whole.withParts()) {
+            if (isMasked(part)) {
+                IssuedTokens tokens = Objects.requireNonNullElseGet(issued, IssuedTokens::new);
+                tokens.add(part);
+                issued = tokens;
+            }
+        }
+    }
+
     /** Keeps the names of services and the axes of a matrix readable, even if a variable or a password has the same value. */
     public static synchronized void exempt(Collection<String> names) {
         if (NAMES.addAll(names)) {
@@ -53,6 +72,7 @@ public final class Secrets {
     public static synchronized void clear() {
         KNOWN.clear();
         NAMES.clear();
+        issued = null;
         spellings = List.of();
     }
 
@@ -65,7 +85,11 @@ public final class Secrets {
 
     /** False for a value that is too common to be told from other text. */
     public static synchronized boolean isMasked(Secret secret) {
-        return secret.isDistinctive() && !NAMES.contains(secret.value());
+        return secret.isDistinctive() && !isExempt(secret.value());
+    }
+
+    static synchronized boolean isExempt(String value) {
+        return NAMES.contains(value);
     }
 
     /**
@@ -93,11 +117,17 @@ public final class Secrets {
     }
 
     private static List<Spelling> possibleIn(String text) {
-        return spellings.isEmpty()
-                ? List.of()
-                : spellings.stream()
-                        .filter(each -> text.contains(each.anchor()))
-                        .toList();
+        List<Spelling> possible = new ArrayList<>();
+        for (Spelling each : spellings) {
+            if (text.contains(each.anchor())) {
+                possible.add(each);
+            }
+        }
+        IssuedTokens tokens = issued;
+        if (tokens != null) {
+            possible.addAll(tokens.possibleIn(text));
+        }
+        return possible;
     }
 
     /** Replaces each quote of a secret, and each reference, with the same text. */

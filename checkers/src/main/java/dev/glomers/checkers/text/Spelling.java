@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * One way to write a secret: as it is, in Base64, or in hexadecimal digits. In a text, each character that is no letter
  * or digit may also be escaped as in JSON, EDN, YAML, HTML, CSV, a URL or a shell.
  *
- * @param anchor letters and digits from the beginning, which every quote contains unchanged
+ * @param anchor letters and digits, usually from the beginning, which every quote contains unchanged
  */
 record Spelling(Secret secret, String characters, String anchor) {
     /** A quote that has been cut off is recognized if it has this many characters. */
@@ -57,6 +57,11 @@ record Spelling(Secret secret, String characters, String anchor) {
                 .toList();
     }
 
+    /** Tokens of one service often begin alike, so their anchors are taken from their whole text. */
+    Spelling withLongestAnchor() {
+        return new Spelling(secret, characters, longestPlainPart(characters));
+    }
+
     /** A program decodes the password of a URL before it uses it. */
     private static String withoutPercentEscapes(String value) {
         try {
@@ -79,8 +84,11 @@ record Spelling(Secret secret, String characters, String anchor) {
     }
 
     private static String anchorOf(String form) {
-        return Stream.of(form.substring(0, Math.min(form.length(), MIN_BEGINNING))
-                        .split("[^A-Za-z0-9]", -1))
+        return longestPlainPart(form.substring(0, Math.min(form.length(), MIN_BEGINNING)));
+    }
+
+    private static String longestPlainPart(String text) {
+        return Stream.of(text.split("[^A-Za-z0-9]", -1))
                 .max(Comparator.comparingInt(String::length))
                 .orElse("");
     }

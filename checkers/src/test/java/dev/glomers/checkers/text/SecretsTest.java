@@ -91,6 +91,23 @@ final class SecretsTest {
     }
 
     @Test
+    void aKeyThatBeginsLikeAPathIsMasked() {
+        Secrets.add(List.of(new Secret("A", "/ab/K7MDENGbPxRfiCYzq81x", Secret.Kind.SETTING, Optional.empty())));
+        assertEquals("[secret:A]", Secrets.maskOutput("/ab/K7MDENGbPxRfiCYzq81x"));
+    }
+
+    @Test
+    void theNewestTokensOfManyLoginsAreMaskedButNoIdsOfUsers() {
+        for (int login = 0; login < 10_500; login++) {
+            Secrets.addIssued("grant", "eyJhbGciOiJI.made/up" + Integer.toHexString(login * 7919) + "x" + login + ".");
+            Secrets.addIssued("user", Integer.toString(login));
+        }
+        String token = "eyJhbGciOiJI.made/up" + Integer.toHexString(777 * 7919) + "x777.";
+        assertEquals("777 [secret:grant]", Secrets.maskOutput("777 " + token));
+        assertEquals("[secret:grant]", Secrets.mask(URLEncoder.encode(token, StandardCharsets.UTF_8)));
+    }
+
+    @Test
     void aCutLeavesNoBeginning() {
         add("TOKEN", "made-up-value-0123456789");
         assertEquals("a [secr…", Cut.at("a made-up-value-0123456789", 7));

@@ -4,6 +4,7 @@ import dev.glomers.bench.cli.common.FileNames;
 import dev.glomers.bench.cli.common.HelpText;
 import dev.glomers.bench.cli.common.UsageErrors;
 import dev.glomers.bench.process.image.Images;
+import dev.glomers.bench.process.program.ShellSecrets;
 import dev.glomers.bench.support.RunScope;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.bench.support.Version;
@@ -75,7 +76,10 @@ public final class Main extends GlomersCommand implements RecordedCommand.Progra
         List<String> ours = MaelstromLine.translate(line, commandLine, warnings);
         err.flush();
         commandLine.setOverwrittenOptionsAllowed(ours.stream().anyMatch(word -> word.startsWith(RecordedCommand.RUN)));
-        return RunScope.call(() -> commandLine.execute(ours.toArray(String[]::new)));
+        return RunScope.call(() -> {
+            ShellSecrets.noteCommandLine(ours);
+            return commandLine.execute(ours.toArray(String[]::new));
+        });
     }
 
     /** Returns the command line with all commands, for shell completion and for the manual. */

@@ -195,7 +195,7 @@ final class ResumeOptionIT {
         Identity recorded = Identity.in(first).orElseThrow();
         SortedMap<String, String> settings = new TreeMap<>(recorded.settings());
         settings.put("Glomers itself", "0123");
-        Identity.ofSettings(settings).writeIn(first);
+        Identity.ofSettings(settings).writeIn(first, Archive.manifest(first));
 
         Printed said = run("--resume=" + first);
 

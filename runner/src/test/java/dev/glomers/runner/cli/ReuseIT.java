@@ -252,7 +252,7 @@ final class ReuseIT {
     @ValueSource(strings = {"cell.json", "detail.json", "store/results.edn", "the index"})
     void aDamagedResultRunsAgainWithoutAWord(String name) throws IOException {
         Ended first = run("--no-pack");
-        try (Stream<Path> index = Files.list(archive.resolve(".known"))) {
+        try (Stream<Path> index = Files.list(archive.resolve(".known/store"))) {
             for (Path file : name.equals("the index") ? index.toList() : List.of(test().resolve(name))) {
                 String text = Files.readString(file);
                 Files.writeString(file, text.substring(0, text.length() / 2));

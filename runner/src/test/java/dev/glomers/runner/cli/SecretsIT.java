@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.bench.input.StoredSecrets;
 import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.checkers.text.Secrets;
+import dev.glomers.runner.combinations.Artifact;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -17,10 +18,6 @@ import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,17 +81,10 @@ final class SecretsIT {
         return project;
     }
 
-    /** Applies the patterns of the example workflow's artifact in their order, as GitHub does. */
-    private static Set<String> uploaded(TestProject project) throws IOException {
-        Matcher step = Pattern.compile("(?s)upload-artifact.*?path: \\|\n(.*)")
-                .matcher(Files.readString(Path.of("../docs/examples/ci/system.yml")));
-        assertTrue(step.find());
-        Set<String> files = new TreeSet<>();
-        for (String pattern : step.group(1).lines().map(String::strip).toList()) {
-            List<String> matching = project.files(pattern.replace("!", "") + "{,/**}");
-            matching.forEach(pattern.startsWith("!") ? files::remove : files::add);
-        }
-        return files;
+    private static List<String> uploaded(TestProject project) throws IOException {
+        return Artifact.filesIn(project.directory()).stream()
+                .map(Path::toString)
+                .toList();
     }
 
     private static boolean hasSecret(String text) {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** A user's directory with an experiment and a node, and the test's own files outside it. */
 final class Workspace {
@@ -16,6 +17,7 @@ final class Workspace {
     private static final List<String> COMPILERS = List.of("cc", "go");
 
     private final Path root;
+    private final Map<String, String> exported = new TreeMap<>();
 
     Workspace(Path root) throws IOException {
         this.root = root.toRealPath();
@@ -67,6 +69,11 @@ final class Workspace {
         return Files.exists(outside("waiting"));
     }
 
+    /** Gives all later processes this variable. */
+    void export(String name, String value) {
+        exported.put(name, value);
+    }
+
     /** A process with the same environment in each part of a trial. */
     ProcessBuilder process(List<String> command) {
         ProcessBuilder builder =
@@ -79,6 +86,7 @@ final class Workspace {
         // The same sources then make the same commit.
         variables.put("GIT_AUTHOR_DATE", "2025-01-01T00:00:00Z");
         variables.put("GIT_COMMITTER_DATE", "2025-01-01T00:00:00Z");
+        variables.putAll(exported);
         return builder;
     }
 

@@ -3,6 +3,7 @@ package dev.glomers.runner.docker;
 import dev.glomers.runner.combinations.Combination;
 import dev.glomers.runner.combinations.Engine;
 import dev.glomers.runner.combinations.Pairs;
+import dev.glomers.runner.combinations.SecretTrial;
 import dev.glomers.runner.combinations.Trial;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The generated combinations on Maelstrom: on its stand-in, or in the image that the property {@code glomers.image} names. */
@@ -44,5 +46,11 @@ final class DockerCombinationsIT {
     @MethodSource("combinations")
     void eachFeatureWorksOnMaelstromAsOnTheSimulator(Combination combination) throws Exception {
         Trial.check(combination, IMAGE, directory);
+    }
+
+    @ParameterizedTest(name = "{0}, {1}")
+    @CsvSource({"NODE_OF_EXPERIMENT, virtual", "NODE_OF_COMMAND_LINE, real"})
+    void noPublishedFileHasASecret(SecretTrial.Subject subject, String clock) throws Exception {
+        SecretTrial.check(subject, List.of("--engine", "maelstrom", "--image", IMAGE, "--clock", clock), directory);
     }
 }

@@ -81,7 +81,7 @@ record Fingerprint(
         if (OF_LOCALE.matcher(name).matches() || SWITCH.matcher(value).matches()) {
             inherited.put(name, value);
         } else {
-            variables.put(name, Checksum.of(value));
+            variables.put(name, Checksum.ofExported(name, value));
         }
     }
 
@@ -149,7 +149,7 @@ record Fingerprint(
                 return;
             }
             given.put(name, value);
-            if (!Checksum.of(value).equals(checksum)) {
+            if (!Checksum.mayBeOf(checksum, value)) {
                 report.accept(Difference.VALUE, name);
             }
         });

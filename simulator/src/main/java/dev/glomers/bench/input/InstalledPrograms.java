@@ -1,6 +1,7 @@
 package dev.glomers.bench.input;
 
 import dev.glomers.bench.process.program.SearchPath;
+import dev.glomers.bench.support.ShellWords;
 import dev.glomers.bench.support.json.JsonTexts;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,8 @@ final class InstalledPrograms {
     /** Replaces the absolute paths of those programs of a plan that the PATH leads to. */
     static void makePortable(JsonNode plan, SearchPath path) {
         replaceExecutables(plan, file -> {
-            boolean isFromPath = file.startsWith("/") && path.find(nameOf(file)).equals(Optional.of(Path.of(file)));
+            Path whole = Path.of(ShellWords.withHome(file));
+            boolean isFromPath = whole.isAbsolute() && path.find(nameOf(file)).equals(Optional.of(whole));
             return isFromPath && !isOfSystem(file) ? IN_PATH + nameOf(file) : file;
         });
     }

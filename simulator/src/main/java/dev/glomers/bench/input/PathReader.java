@@ -24,6 +24,7 @@ final class PathReader {
     private static final Pattern VARIABLE =
             Pattern.compile("(\\$?)" + Pattern.quote(PathWriter.HERE) + "((?:/\\.\\.(?![\\w.-]))*)");
 
+    private static final Pattern HOME = Pattern.compile("(\\$?)" + Pattern.quote(PathWriter.HOME));
     private static final Pattern RELATIVE = Pattern.compile("(?:\\.|(\\.\\.(?:/\\.\\.)*))(?:/(.*))?", Pattern.DOTALL);
 
     private final String name;
@@ -124,9 +125,12 @@ final class PathReader {
                 .normalize();
     }
 
-    /** Replaces {@link PathWriter#HERE} in a text. */
+    /** Replaces {@link PathWriter#HERE} and {@link PathWriter#HOME} in a text. */
     String text(String saved) {
-        return VARIABLE.matcher(saved)
+        String home = Path.of(ShellWords.withHome("~/")).toString();
+        String withHome = HOME.matcher(saved)
+                .replaceAll(found -> Matcher.quoteReplacement(found.group(1).isEmpty() ? home : PathWriter.HOME));
+        return VARIABLE.matcher(withHome)
                 .replaceAll(found -> Matcher.quoteReplacement(
                         found.group(1).isEmpty()
                                 ? base(levelsUp(found.group(2))).toString()

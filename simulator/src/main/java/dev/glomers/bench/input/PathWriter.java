@@ -1,6 +1,7 @@
 package dev.glomers.bench.input;
 
 import dev.glomers.bench.process.program.Launchers;
+import dev.glomers.bench.support.PrivatePaths;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -16,6 +17,9 @@ import java.util.regex.Pattern;
 final class PathWriter {
     /** Stands for the file's directory in arguments and other text. {@code $${here}} is the literal text. */
     static final String HERE = "${here}";
+
+    /** The same for the user's home directory, outside of the project. */
+    static final String HOME = "${home}";
 
     /** An absolute path in a text begins after a separator, or after a short option, as in {@code -I/usr}. */
     private static final Pattern PATH_START = Pattern.compile("(?:^-[A-Za-z]|^|[\\s=:,;'\"\\[(@])(?=/)");
@@ -33,13 +37,16 @@ final class PathWriter {
         this.installation = Launchers.home().filter(home -> !directory.startsWith(home));
     }
 
-    /** Returns a path that begins with {@code ./} or {@code ../}, or else an absolute one. */
+    /** Returns a path that begins with {@code ./}, {@code ../} or {@code ~/}, or else an absolute one. */
     String path(Path path) {
-        String saved = text(path.toAbsolutePath().normalize().toString());
-        if (!saved.startsWith(HERE)) {
-            return path.toAbsolutePath().normalize().toString();
+        Path whole = path.toAbsolutePath().normalize();
+        if (!inProject(whole.toString()).startsWith(HERE)) {
+            return PrivatePaths.home()
+                    .filter(whole::startsWith)
+                    .map(home -> "~/" + home.relativize(whole))
+                    .orElse(whole.toString());
         }
-        Path absolute = withRealProject(path.toAbsolutePath().normalize());
+        Path absolute = withRealProject(whole);
         String relative = project.get(0).relativize(absolute).toString();
         if (relative.isEmpty()) {
             return ".";
@@ -59,8 +66,17 @@ final class PathWriter {
         return path;
     }
 
-    /** Replaces the project's directories in a text, such as the argument {@code --config=/home/ada/kv/kv.conf}. */
+    /** Replaces the project's directories and the home directory in a text. */
     String text(String text) {
+        String saved = inProject(text).replace(HOME, "$" + HOME);
+        return PrivatePaths.home()
+                .map(home -> Pattern.compile("(" + PATH_START + ")" + Pattern.quote(home.toString()) + "(?![\\w.-])"))
+                .map(home -> home.matcher(saved).replaceAll("$1" + Matcher.quoteReplacement(HOME)))
+                .orElse(saved);
+    }
+
+    /** Replaces the project's directories in a text, such as the argument {@code --config=/home/ada/kv/kv.conf}. */
+    String inProject(String text) {
         String escaped = text.replace(HERE, "$" + HERE);
         StringBuilder saved = new StringBuilder();
         int copied = 0;
@@ -96,6 +112,9 @@ final class PathWriter {
             if (Files.isDirectory(candidate)) {
                 Path real = ProjectRoot.withoutLinks(candidate);
                 if (installation.isPresent() && real.equals(installation.get()) && !isInRepository()) {
+                    return Optional.empty();
+                }
+                if (PrivatePaths.entersHome(project.get(0), real)) {
                     return Optional.empty();
                 }
                 if (project.contains(real)) {

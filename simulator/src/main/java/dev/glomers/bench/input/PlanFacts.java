@@ -61,8 +61,9 @@ public record PlanFacts(PreparedTest test) {
             facts.put(isService(role) ? "the service " + role.name() : COMMAND, Digest.of(saved.toString()));
             if (role.launch() instanceof Launch.AsProcess process) {
                 process.environment()
-                        .forEach((name, value) ->
-                                facts.put(variable(name, role), checksumOf(paths.text(relocation.apply(value)))));
+                        .forEach((name, value) -> facts.put(
+                                variable(name, role),
+                                Digest.marked(Checksum.ofSecret(paths.text(relocation.apply(value))))));
             }
         }
         return facts;
@@ -98,7 +99,7 @@ public record PlanFacts(PreparedTest test) {
     /** The variables of this process that the nodes get in virtual time, outside of images. */
     public SortedMap<String, String> inheritedVariables() {
         SortedMap<String, String> variables = inherited();
-        variables.replaceAll((name, value) -> checksumOf(value));
+        variables.replaceAll((name, value) -> Digest.marked(Checksum.ofExported(name, value)));
         return variables;
     }
 
@@ -138,10 +139,6 @@ public record PlanFacts(PreparedTest test) {
         return test.plan().nodeRoles().stream()
                 .anyMatch(role -> role.launch() instanceof Launch.AsProcess process
                         && process.container().isPresent());
-    }
-
-    private static String checksumOf(String secret) {
-        return Digest.marked(Checksum.of(secret));
     }
 
     private static String variable(String name, Role role) {

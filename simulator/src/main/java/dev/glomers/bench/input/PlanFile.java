@@ -5,9 +5,12 @@ import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.ServiceSettings;
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.support.ShellWords;
 import dev.glomers.bench.support.json.JsonMistake;
 import dev.glomers.bench.support.json.RecordReader;
+import dev.glomers.bench.support.json.Redaction;
 import dev.glomers.bench.workload.Servers;
+import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.checkers.text.Secrets;
 import dev.glomers.wire.Json;
 import java.nio.file.InvalidPathException;
@@ -31,7 +34,7 @@ final class PlanFile {
      * @param name the file's name in messages
      */
     static PreparedTest read(String name, Path file, Path workingDirectory) {
-        ObjectNode json = parse(name, SavedStores.text(name, file));
+        ObjectNode json = load(name, file);
         PreparedTest test = read(name, json, file, workingDirectory);
         if (!json.has("scenario")) {
             return test;
@@ -82,7 +85,7 @@ final class PlanFile {
         String name = file.toString();
         Map<String, Fingerprint> byRole = new TreeMap<>();
         try {
-            parse(name, SavedStores.text(name, file))
+            load(name, file)
                     .path(Fingerprint.KEY)
                     .properties()
                     .forEach(role -> byRole.put(role.getKey(), RecordReader.read(role.getValue(), Fingerprint.class)));
@@ -95,7 +98,30 @@ final class PlanFile {
     /** The directory in which a store's plan was written. It finds the project if the store alone is moved. */
     static Optional<Path> writtenIn(JsonNode plan) {
         JsonNode directory = plan.path("writtenIn");
-        return directory.isString() ? Optional.of(Path.of(directory.stringValue())) : Optional.empty();
+        return directory
+                .stringValueOpt()
+                .map(path -> Path.of(ShellWords.withHome(path)).toAbsolutePath().normalize());
+    }
+
+    /** The raw file beside a store's plan, with its private checksums and the absolute path of {@link #writtenIn}. */
+    static Path rawFileOf(Path file) {
+        return file.resolveSibling(SavedStores.PLAN + Redaction.ENDING);
+    }
+
+    /** Parses a plan file, and completes it from its raw file, if that is there. */
+    static ObjectNode load(String name, Path file) {
+        ObjectNode plan = parse(name, SavedStores.text(name, file));
+        Optional<Path> raw = StoreFile.find(rawFileOf(file));
+        try {
+            return raw.isPresent()
+                            && Json.parse(SavedStores.text(raw.get().toString(), raw.get()))
+                                    instanceof ObjectNode originals
+                    ? new Redaction(plan, originals).restored()
+                    : plan;
+        } catch (IllegalArgumentException e) {
+            // The plan is enough for a replay.
+            return plan;
+        }
     }
 
     /** Parses the JSON of a plan, and brings it into the current format. */

@@ -92,6 +92,10 @@ public final class PlanFlags {
         SecretNames names = new SecretNames(plan);
         List<String> words = new ArrayList<>(
                 words(plan, conditions(plan, false), paths::path, text -> paths.text(names.hideWord(text))));
+        if (words.contains("--")) {
+            List<String> arguments = words.subList(words.indexOf("--"), words.size());
+            Collections.copy(arguments, names.hideCredentials(List.copyOf(arguments)));
+        }
         words.addAll(words.contains("--") ? words.indexOf("--") : words.size(), names.flags(paths::path));
         return words;
     }

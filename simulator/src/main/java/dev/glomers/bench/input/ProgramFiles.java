@@ -61,8 +61,10 @@ record ProgramFiles(Launch.AsProcess process, TestPlan plan, List<String> roots)
         files().entrySet().stream()
                 .filter(file -> !isDescription(file.getValue()))
                 .limit(MAX_FILES)
-                .forEach(file ->
-                        checksumOf(file.getValue()).ifPresent(checksum -> checksums.put(file.getKey(), checksum)));
+                .forEach(file -> crcOf(file.getValue())
+                        .ifPresent(crc -> checksums.put(
+                                file.getKey(),
+                                ProgramSources.isCode(file.getValue()) ? Checksum.of(crc) : Checksum.ofSecret(crc))));
         return checksums;
     }
 
@@ -81,8 +83,9 @@ record ProgramFiles(Launch.AsProcess process, TestPlan plan, List<String> roots)
     List<String> changedSince(Map<String, String> checksums) {
         Map<String, Path> files = find();
         return checksums.keySet().stream()
-                .filter(name -> !checksumOf(files.getOrDefault(name, base().resolve(name.replace('\0', ' '))))
-                        .equals(Optional.ofNullable(checksums.get(name))))
+                .filter(name -> crcOf(files.getOrDefault(name, base().resolve(name.replace('\0', ' '))))
+                        .filter(crc -> Checksum.mayBeOf(checksums.getOrDefault(name, ""), crc))
+                        .isEmpty())
                 .toList();
     }
 
@@ -123,7 +126,7 @@ record ProgramFiles(Launch.AsProcess process, TestPlan plan, List<String> roots)
     }
 
     /** Empty if the file cannot be read. */
-    private static Optional<String> checksumOf(Path file) {
+    private static Optional<String> crcOf(Path file) {
         if (!Files.isRegularFile(file)) {
             return Optional.empty();
         }
@@ -134,9 +137,7 @@ record ProgramFiles(Launch.AsProcess process, TestPlan plan, List<String> roots)
                     in.transferTo(OutputStream.nullOutputStream());
                     BY_VERSION
                             .current()
-                            .put(
-                                    version,
-                                    Checksum.of(Long.toString(in.getChecksum().getValue())));
+                            .put(version, Long.toString(in.getChecksum().getValue()));
                 }
             }
             return Optional.ofNullable(BY_VERSION.current().get(version));

@@ -36,7 +36,7 @@ import tools.jackson.databind.node.StringNode;
  * @param settings all other options of the test, by the names of their flags
  * @param seed decides all random choices; by default, 0
  * @param scenario the file with the scenario that the test replays
- * @param writtenIn the absolute directory in which a store's plan was written
+ * @param writtenIn the directory in which a store's plan was written
  * @param writtenBy identifies the build of Glomers that wrote a store's plan
  * @param services for each service, the checksums of its keys in the experiment and its Compose files
  * @param fingerprints for each role, what its nodes got from the machine

@@ -44,7 +44,7 @@ record SavedWorkload(
         if (!shown.equals(text)) {
             checksums.putAll(valuesIn(text.orElseThrow()));
             checksums.keySet().retainAll(HiddenValues.pathsIn(shown.orElseThrow()));
-            checksums.replaceAll((path, value) -> Checksum.of(value));
+            checksums.replaceAll((path, value) -> Checksum.ofSecret(value));
         }
         return new SavedWorkload(
                 workload.name(),
@@ -84,7 +84,7 @@ record SavedWorkload(
             if (value == null) {
                 throw StoredSecrets.missing(file, path, source.map(Path::of));
             }
-            if (!Checksum.of(value).equals(checksum)) {
+            if (!Checksum.mayBeOf(checksum, value)) {
                 notes.accept(
                         "The value of " + path + " has changed since the test ran." + StoredSecrets.USES_NEW_VALUE);
             }

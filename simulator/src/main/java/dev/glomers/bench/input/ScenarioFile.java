@@ -5,8 +5,10 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.scenario.ScenarioException;
+import dev.glomers.bench.support.PrivateChecksums;
 import dev.glomers.bench.support.json.JsonLayout;
 import dev.glomers.bench.support.json.RecordWriter;
+import dev.glomers.bench.support.json.Redaction;
 import dev.glomers.checkers.history.TextFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -127,7 +129,8 @@ public final class ScenarioFile {
         InstalledPrograms.makePortable(json, SearchPath.ours());
 
         return scenario.withFlags(List.of())
-                .withPlan(Optional.of(JsonLayout.format(json)))
+                .withPlan(Optional.of(JsonLayout.format(
+                        Redaction.of(json, PrivateChecksums::published).published())))
                 .text();
     }
 
@@ -204,7 +207,7 @@ public final class ScenarioFile {
      */
     private static String resolve(String saved, PathReader paths, Path file, Path workingDirectory) {
         try {
-            if (PathReader.isRelativeToFile(saved)) {
+            if (PathReader.isRelativeToFile(saved) || saved.startsWith("~/")) {
                 return paths.path(saved).toString();
             }
             Path beside = file.resolveSibling(saved);

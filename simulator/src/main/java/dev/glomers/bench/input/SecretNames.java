@@ -1,8 +1,12 @@
 package dev.glomers.bench.input;
 
 import dev.glomers.bench.input.secret.HiddenValues;
+import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Origin;
+import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.process.program.ShellSecrets;
+import dev.glomers.checkers.text.CredentialOptions;
 import dev.glomers.checkers.text.Secret;
 import dev.glomers.checkers.text.Secrets;
 import java.nio.file.Files;
@@ -29,6 +33,11 @@ final class SecretNames {
     private final Set<Secret> used = new LinkedHashSet<>();
 
     SecretNames(TestPlan plan) {
+        for (Role role : plan.roles()) {
+            if (role.launch() instanceof Launch.AsProcess process) {
+                ShellSecrets.noteLaunch(process.arguments());
+            }
+        }
         List<String> own = Stream.of(
                         plan.origin().map(origin -> origin.experiment().toString()),
                         WorkloadFiles.sourceOf(plan.workload()))
@@ -43,7 +52,7 @@ final class SecretNames {
         List<String> cell = List.of(plan.origin().map(Origin::cell).orElse("").split("[,=]", -1));
         Map<String, Secret> byName = new LinkedHashMap<>();
         Secrets.known().stream()
-                .filter(secret -> isOwn.test(secret) || !knowsSources && isUsable(secret))
+                .filter(secret -> isOwn.test(secret) || isUsable(secret, knowsSources))
                 .sorted(Comparator.comparing((Secret secret) -> !isOwn.test(secret))
                         .thenComparing(secret -> secret.source().isEmpty())
                         .thenComparing(secret -> -Stream.of(secret.name().split("\\.", -1))
@@ -53,9 +62,11 @@ final class SecretNames {
         candidates = List.copyOf(byName.values());
     }
 
-    /** No replay finds a value of Java code again, so hiding it is worth that only for a credential. */
-    private static boolean isUsable(Secret secret) {
-        return secret.source().map(Files::isRegularFile).orElse(secret.kind() == Secret.Kind.CREDENTIAL);
+    /** The user has to export a value that has no file before a replay. Hiding it is worth that only for a credential. */
+    private static boolean isUsable(Secret secret, boolean knowsSources) {
+        return secret.source()
+                .map(file -> !knowsSources && Files.isRegularFile(file))
+                .orElse(secret.kind() == Secret.Kind.CREDENTIAL);
     }
 
     /** Whether a secret is the value of this variable below a key {@code env}. */
@@ -91,7 +102,18 @@ final class SecretNames {
         return hidden;
     }
 
-    /** The same for an argument, which may have the form {@code NAME=value}. */
+    /** Replaces the values of the options that are credentials, including those that are too short for {@link #hide}. */
+    List<String> hideCredentials(List<String> words) {
+        return CredentialOptions.replace(words, credential -> {
+            Optional<Secret> known = candidates.stream()
+                    .filter(secret -> secret.value().equals(credential.value()))
+                    .findFirst();
+            known.ifPresent(used::add);
+            return known.map(Secret::reference).orElse(credential.value());
+        });
+    }
+
+    /** The same as {@link #hide} for an argument, which may have the form {@code NAME=value}. */
     String hideWord(String word) {
         String[] parts = word.split("=", 2);
         boolean isAssignment =

@@ -9,6 +9,8 @@ import dev.glomers.bench.plan.Origin;
 import dev.glomers.bench.plan.ServiceSettings;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.program.NodeVariables;
+import dev.glomers.bench.process.program.ShellSecrets;
+import dev.glomers.bench.support.PrivateChecksums;
 import dev.glomers.bench.support.json.JsonMistake;
 import dev.glomers.bench.support.json.JsonTexts;
 import dev.glomers.bench.support.json.RecordReader;
@@ -23,6 +25,7 @@ import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +36,7 @@ import java.util.function.BinaryOperator;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -45,6 +49,7 @@ public final class StoredSecrets {
     static final String USES_NEW_VALUE = " The test uses the new value, so its history may differ.";
 
     private static final String DEFINITION = "definition";
+    private static final String BUILD = "build";
 
     /** The keys of a launch or a readiness whose texts a node gets. */
     static final List<String> TEXTS =
@@ -66,13 +71,27 @@ public final class StoredSecrets {
                 (key, text) -> key.equals(DEFINITION) && hasHiddenWorkload || text.startsWith(HiddenValues.MARK)
                         ? text
                         : names.hide(key, text));
+        json.path("roles").forEach(role -> hideCredentials(role.path("launch").path("arguments"), names));
+        JsonTexts.replace(
+                json.path("origin"),
+                BUILD,
+                (key, script) -> names.hideCredentials(List.of(script)).get(0));
         Map<Optional<Path>, SortedMap<String, String>> bySource = new LinkedHashMap<>();
         for (Secret secret : names.used()) {
             bySource.computeIfAbsent(secret.source(), first -> new TreeMap<>())
-                    .put(secret.name(), Checksum.of(secret.value()));
+                    .put(secret.name(), Checksum.ofSecret(secret.value()));
         }
         bySource.forEach((source, checksums) ->
                 json.withArrayProperty(KEY).add(RecordWriter.write(new SavedSecrets(source, checksums))));
+    }
+
+    private static void hideCredentials(JsonNode arguments, SecretNames names) {
+        if (arguments instanceof ArrayNode words) {
+            List<String> hidden = names.hideCredentials(
+                    words.valueStream().map(JsonNode::asString).toList());
+            words.removeAll();
+            hidden.forEach(words::add);
+        }
     }
 
     /** The command line of a harness for the archive. */
@@ -85,6 +104,8 @@ public final class StoredSecrets {
                 hidden.set(i, names.hideWord(argv.get(i)));
             }
         }
+        List<String> arguments = hidden.subList(end, hidden.size());
+        Collections.copy(arguments, names.hideCredentials(List.copyOf(arguments)));
         hidden.addAll(end, names.flags(Path::toString));
         return hidden;
     }
@@ -94,20 +115,21 @@ public final class StoredSecrets {
      *
      * @throws InvalidTestException if a value is missing
      */
-    static String revealWord(String word) {
+    public static String revealWord(String word) {
         String revealed = Secrets.reveal(word);
         Matcher reference = Secret.REFERENCE.matcher(revealed);
         if (reference.find()) {
-            throw new InvalidTestException("The test needs the value of " + reference.group(1)
-                    + ", which results do not store. Restore it in the experiment, or write it in place of "
-                    + reference.group() + ".");
+            String name = reference.group(1);
+            String fix = name.matches("\\w+") ? "Export it as " + name : "Restore it in the experiment";
+            throw new InvalidTestException("The test needs the value of " + name + ", which results do not store. "
+                    + fix + ", or write it in place of " + reference.group() + ".");
         }
         return revealed;
     }
 
     /** A launch has to escape what looks like one of its variables. */
     static String spelled(String key, Secret secret) {
-        return key.equals(DEFINITION) || SecretNames.isVariable(secret, key)
+        return key.equals(DEFINITION) || key.equals(BUILD) || SecretNames.isVariable(secret, key)
                 ? secret.value()
                 : NodeVariables.literal(secret.value());
     }
@@ -121,7 +143,7 @@ public final class StoredSecrets {
     static List<String> restore(ObjectNode plan, String file) {
         List<String> notes = new ArrayList<>();
         for (SavedSecrets saved : listedIn(plan)) {
-            List<Secret> current = saved.source().map(StoredSecrets::read).orElse(List.of());
+            List<Secret> current = saved.source().map(StoredSecrets::read).orElseGet(StoredSecrets::ofShell);
             String stored = Json.text(plan);
             saved.checksums().forEach((name, checksum) -> {
                 Optional<Secret> secret = current.stream()
@@ -132,7 +154,7 @@ public final class StoredSecrets {
                     Secret found = secret.orElseThrow(() -> missing(file, name, saved.source()));
                     convert(plan, (key, text) -> text.replace(found.reference(), spelled(key, found)));
                 }
-                secret.filter(found -> !Checksum.of(found.value()).equals(checksum))
+                secret.filter(found -> !Checksum.mayBeOf(checksum, found.value()))
                         .ifPresent(found -> notes.add("The value of " + name + " has changed since the test ran."
                                 + consequence(plan, isNeeded, checksum)));
             });
@@ -140,12 +162,19 @@ public final class StoredSecrets {
         return notes;
     }
 
+    private static List<Secret> ofShell() {
+        ShellSecrets.noteLaunch(List.of());
+        return Secrets.known().stream()
+                .filter(secret -> secret.source().isEmpty())
+                .toList();
+    }
+
     /** A value that is too common to be masked is still in the plan. */
     private static String consequence(ObjectNode plan, boolean isReplaced, String earlierChecksum) {
         if (isReplaced) {
             return USES_NEW_VALUE;
         }
-        boolean isKept = textsIn(plan).stream().map(Checksum::of).anyMatch(earlierChecksum::equals);
+        boolean isKept = textsIn(plan).stream().anyMatch(text -> Checksum.mayBeOf(earlierChecksum, text));
         return isKept ? " The test uses the earlier value, which its plan contains." : "";
     }
 
@@ -161,7 +190,8 @@ public final class StoredSecrets {
     static InvalidTestException missing(String file, String name, Optional<Path> origin) {
         String fix = origin.map(source -> "Found no such value through " + source
                         + ". Restore it in that file, or in the file that had it, such as .env.")
-                .orElse("It came from the code of a unit test, so replay the scenario in that test.");
+                .orElse("Export it as " + name.split("\\.", 2)[0]
+                        + ". If it came from the code of a unit test, replay the scenario in that test.");
         return new InvalidTestException(file + " needs the value of " + name + ", which results do not store. " + fix);
     }
 
@@ -189,7 +219,7 @@ public final class StoredSecrets {
     }
 
     private static ObjectNode withAbsolutePaths(Path file) {
-        ObjectNode plan = PlanFile.parse(SavedStores.PLAN, SavedStores.text(SavedStores.PLAN, file));
+        ObjectNode plan = PlanFile.load(SavedStores.PLAN, file);
         PlanPaths.makeAbsolute(plan, new PathReader("", file, Path.of(""), PlanFile.writtenIn(plan)));
         return plan;
     }
@@ -226,8 +256,9 @@ public final class StoredSecrets {
             return Secrets.reveal(archived);
         }
         String text = HiddenValues.reveal(rawCopy.orElse(archived), textOf(experiment));
-        if (!archived.contains(HiddenValues.checksumLine(
-                archived, HiddenValues.parse(text).stream().toList()))) {
+        String checksum = HiddenValues.checksumLine(
+                archived, HiddenValues.parse(text).stream().toList());
+        if (!archived.contains(checksum) && !PrivateChecksums.areLeftOutOf(archived)) {
             throw new InvalidTestException("one of the values that its archive hides has changed in " + experiment
                     + ": " + String.join(", ", HiddenValues.pathsIn(rawCopy.orElse(archived))));
         }
@@ -266,6 +297,7 @@ public final class StoredSecrets {
     private static void convert(JsonNode plan, BinaryOperator<String> conversion) {
         plan.path("roles").forEach(role -> convertRole(role, conversion));
         JsonTexts.replace(plan.path("origin"), "arguments", conversion);
+        JsonTexts.replace(plan.path("origin"), BUILD, conversion);
         JsonTexts.replace(plan.path("workload"), DEFINITION, conversion);
     }
 

@@ -8,6 +8,7 @@ import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.ServiceSettings;
 import dev.glomers.bench.process.image.Image;
 import dev.glomers.bench.process.image.Images;
+import dev.glomers.bench.support.PrivateChecksums;
 import dev.glomers.bench.support.json.RecordWriter;
 import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.bench.workload.NamedWorkload;
@@ -96,16 +97,21 @@ final class StoredServices {
         return settings;
     }
 
-    /** One for each variable and file, and one for each other key. They are the same in each copy of the project. */
+    /** One for each variable and file, and one for each other key. They are the same in each copy of the project. A key with hidden values has a checksum of what results show, and a private one of its whole text. */
     private SortedMap<String, String> checksumsOf(String service) {
         PathWriter paths = new PathWriter(experiment);
         SortedMap<String, String> texts = new TreeMap<>();
-        settingsOf(service)
-                .forEach((path, value) -> texts.merge(
-                        String.join(".", path.subList(2, isEntry(path) ? 4 : 3)),
-                        path + paths.text(value),
-                        String::concat));
-        texts.replaceAll((key, text) -> Checksum.of(text));
+        Map<String, String> shownTexts = new TreeMap<>();
+        settingsOf(service).forEach((path, value) -> {
+            String key = String.join(".", path.subList(2, isEntry(path) ? 4 : 3));
+            String text = paths.inProject(value);
+            texts.merge(key, path + text, String::concat);
+            shownTexts.merge(key, path + HiddenValues.shown(path, text), String::concat);
+        });
+        texts.replaceAll((key, text) -> {
+            String shown = shownTexts.getOrDefault(key, "");
+            return Checksum.of(shown) + (shown.equals(text) ? "" : Checksum.ofSecret(text));
+        });
         return texts;
     }
 
@@ -199,13 +205,20 @@ final class StoredServices {
         SortedMap<String, String> changes = new TreeMap<>();
         stored.propertyNames().forEach(key -> changes.put(key, " has been removed"));
         checksumsOf(service).forEach((key, checksum) -> {
-            if (checksum.equals(stored.path(key).stringValue(""))) {
+            if (mayBeUnchanged(stored.path(key).stringValue(""), checksum)) {
                 changes.remove(key);
             } else {
                 changes.put(key, stored.has(key) ? " has changed" : " has been added");
             }
         });
         return described(service, changes);
+    }
+
+    /** A stored checksum without a private part is that of the whole text, whether or not this has hidden values. */
+    private static boolean mayBeUnchanged(String stored, String current) {
+        String ofWholeText = PrivateChecksums.in(current).orElse(current);
+        return PrivateChecksums.in(stored).orElse(stored).equals(ofWholeText)
+                || stored.equals(PrivateChecksums.published(current));
     }
 
     /** A plan of an earlier release has no checksums, but it has the variables themselves. */

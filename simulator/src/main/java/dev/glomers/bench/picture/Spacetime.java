@@ -2,6 +2,7 @@ package dev.glomers.bench.picture;
 
 import dev.glomers.bench.picture.MessageJournal.Message;
 import dev.glomers.bench.picture.Moment.Kind;
+import dev.glomers.bench.support.PrivatePaths;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.checkers.picture.FaultInterval;
@@ -256,6 +257,10 @@ public final class Spacetime {
      * the missing value. If there are many ops, it is an {@link Excerpt}. Empty if the run is too large even so.
      */
     public Optional<String> svg() {
+        return sheet().map(PrivatePaths.here()::shorten);
+    }
+
+    private Optional<String> sheet() {
         // There is no room for all log lines.
         Stream<LogLine> ofStory = stories.values().stream()
                 .limit(1)

@@ -5,6 +5,7 @@ import dev.glomers.bench.picture.Spacetime.Bar;
 import dev.glomers.bench.picture.Spacetime.Note;
 import dev.glomers.bench.picture.Spacetime.Shade;
 import dev.glomers.bench.sim.Packet;
+import dev.glomers.bench.support.PrivatePaths;
 import dev.glomers.checkers.drawing.Markup;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.Op;
@@ -68,7 +69,7 @@ final class SpacetimePage {
 
     /** No text in the data may close the element, or show a secret. */
     private static String escaped(String json) {
-        return Secrets.mask(json).replace("<", "\\u003c");
+        return PrivatePaths.here().shorten(Secrets.mask(json)).replace("<", "\\u003c");
     }
 
     private ObjectNode data() {

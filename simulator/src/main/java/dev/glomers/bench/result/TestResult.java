@@ -13,6 +13,7 @@ import dev.glomers.bench.explain.VerdictText;
 import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.nemesis.FaultTraffic;
 import dev.glomers.bench.session.Status;
+import dev.glomers.bench.support.PrivatePaths;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.checkers.Checks;
@@ -326,7 +327,9 @@ public record TestResult(
             }
             // The heading of a node's output may follow on the first line.
             String words = Finding.of(each.text()).words();
-            all.add(new Finding(words, words.equals(each.fullText()) ? "" : each.fullText(), each.ops()));
+            String detail = words.equals(each.fullText()) ? "" : each.fullText();
+            // A picture may break a line within a path.
+            all.add(new Finding(PrivatePaths.here().shorten(words), detail, each.ops()));
         }
         verdict.ifPresent(known -> all.addAll(BlamedOps.of(known, historyOrEmpty())));
         return all;

@@ -9,8 +9,24 @@ public final class Digest {
 
     private Digest() {}
 
+    /** The digest of a text with {@link PrivateChecksums} has a private part too. Only that part depends on them. */
     public static String of(String value) {
-        return marked(DigestUtils.sha256Hex(value).substring(0, LENGTH));
+        String published = PrivateChecksums.published(value);
+        String shown = marked(digits(published));
+        if (!PrivateChecksums.areLeftOutOf(published)) {
+            return shown;
+        }
+        String whole = shown + PrivateChecksums.mark(digits(value));
+        return PrivateChecksums.areLeftOutOf(value) ? PrivateChecksums.published(whole) : whole;
+    }
+
+    /** The same digest, for a value that may contain a secret. */
+    public static String asPrivate(String digest) {
+        return marked(PrivateChecksums.mark(digest.substring(MARK.length())));
+    }
+
+    private static String digits(String value) {
+        return DigestUtils.sha256Hex(value).substring(0, LENGTH);
     }
 
     /** The same form for a checksum that was computed in another way. */

@@ -63,7 +63,7 @@ public final class CookieJar {
     }
 
     /** The value of each cookie by its name, whatever its path is. */
-    Map<String, String> byName(long nowNanos) {
+    public Map<String, String> byName(long nowNanos) {
         Map<String, String> values = new LinkedHashMap<>();
         for (Cookie cookie : cookies.values()) {
             if (cookie.expiryNanos > nowNanos) {

@@ -1,6 +1,7 @@
 package dev.glomers.bench.input.compose;
 
 import dev.glomers.bench.input.secret.HiddenValues;
+import dev.glomers.bench.support.PrivateChecksums;
 import dev.glomers.bench.support.yaml.Problems;
 import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.bench.support.yaml.YamlReader;
@@ -88,7 +89,8 @@ final class Sources {
         }
         expansion.addValue(text.get(), name.position());
         records.computeIfAbsent(
-                directory.relativize(file).toString(), first -> "SHA-256 " + DigestUtils.sha256Hex(text.get()));
+                directory.relativize(file).toString(),
+                first -> "SHA-256 " + PrivateChecksums.mark(DigestUtils.sha256Hex(text.get())));
         Map<String, Yaml.Scalar> values = EnvFile.parse(text.get(), problemsOf(file), variables, isRaw);
         values.forEach((variable, value) -> addVariable(file, variable, value.text()));
         return values;

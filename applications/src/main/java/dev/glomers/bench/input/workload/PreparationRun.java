@@ -10,8 +10,11 @@ import dev.glomers.bench.client.template.TemplateReader;
 import dev.glomers.bench.client.template.UnresolvedVariables.Filled;
 import dev.glomers.bench.sim.QuotedOutput;
 import dev.glomers.bench.support.EdnJson;
+import dev.glomers.checkers.text.Secret;
+import dev.glomers.checkers.text.Secrets;
 import dev.glomers.checkers.text.Sentences;
 import dev.glomers.wire.ErrorCode;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -98,6 +101,9 @@ final class PreparationRun {
                 return;
             }
             captured.put(capture.name(), value.value());
+            if (isLogin() || Secret.isCredential(capture.name())) {
+                maskIssued(capture.name(), value.value());
+            }
             outcome.append(", $")
                     .append(capture.name())
                     .append(" = ")
@@ -111,10 +117,25 @@ final class PreparationRun {
                 return;
             }
             captured.put(Preparation.LOGIN, result.value());
+            maskIssued(Preparation.LOGIN, result.value());
+            sender.cookies()
+                    .ifPresent(jar -> maskIssued(
+                            "cookie", jar.byName(exchange.client().loop().nowNanos())));
         }
         variables.putAll(captured);
         log(request, summary, outcome.toString());
         next.run();
+    }
+
+    /** Masks each text in a value that the service has issued. */
+    private static void maskIssued(String name, @Nullable Object value) {
+        if (value instanceof String text) {
+            Secrets.addIssued(name, text);
+        } else if (value instanceof Map<?, ?> fields) {
+            fields.forEach((key, field) -> maskIssued(name + "." + TemplateReader.asText(key), field));
+        } else if (value instanceof List<?> items) {
+            items.forEach(item -> maskIssued(name, item));
+        }
     }
 
     /** After a login, the op has failed for certain, because its own request is never sent. */

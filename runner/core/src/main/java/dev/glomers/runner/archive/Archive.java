@@ -307,7 +307,10 @@ public record Archive(Path folder) {
 
     /** Adds the details to a cell of an old run, from a version that did not store them. */
     public static void addDetail(Path runDir, String cellId, CellDetail detail) {
-        ArchiveJson.writeDense(cellFolder(runDir, cellId).resolve(DETAIL), detail);
+        ArchiveJson.writeDense(
+                cellFolder(runDir, cellId).resolve(DETAIL),
+                detail,
+                manifest(runDir).privatePaths());
     }
 
     /** {@code results/<experiment>/<run-id>/cells/<cell-id>} */

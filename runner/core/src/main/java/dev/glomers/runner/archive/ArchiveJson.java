@@ -1,5 +1,6 @@
 package dev.glomers.runner.archive;
 
+import dev.glomers.bench.support.PrivatePaths;
 import dev.glomers.bench.support.json.JsonTexts;
 import dev.glomers.checkers.text.Secrets;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
@@ -62,6 +64,9 @@ final class ArchiveJson {
             "checklist",
             "source");
 
+    /** Commands are made from these fields and the identifying ones, so a reader gets their absolute paths back. */
+    private static final List<String> WITH_EXACT_PATHS = List.of("argv", "resumptions", "signature", "signatures");
+
     /** For each type of file, what adds the fields that it may lack. */
     private static final Map<Class<? extends Record>, Consumer<ObjectNode>> DEFAULTS = Map.of(
             RunManifest.class, RunManifest::addDefaults,
@@ -97,17 +102,32 @@ final class ArchiveJson {
     }
 
     static void write(Path file, Record content) {
-        AtomicFile.writeDurably(file, WRITER.writeValueAsString(withSchema(content)) + "\n");
+        write(file, content, PrivatePaths.here());
+    }
+
+    /** @param paths those of the project in which the run was started */
+    static void write(Path file, Record content, PrivatePaths paths) {
+        AtomicFile.writeDurably(file, WRITER.writeValueAsString(publishable(file, content, paths)) + "\n");
     }
 
     /** Writes one line, for large files that can be recreated. */
-    static void writeDense(Path file, Record content) {
-        AtomicFile.write(file, MAPPER.writeValueAsString(withSchema(content)) + "\n");
+    static void writeDense(Path file, Record content, PrivatePaths paths) {
+        AtomicFile.write(file, MAPPER.writeValueAsString(publishable(file, content, paths)) + "\n");
     }
 
     /** For a record that has only digests of the user's values, and that is compared with others text by text. */
-    static void writeUnmasked(Path file, Record content) {
-        AtomicFile.write(file, WRITER.writeValueAsString(tree(content).put("schema", SCHEMA)) + "\n");
+    static void writeUnmasked(Path file, Record content, PrivatePaths paths) {
+        ObjectNode published = PrivateFiles.redact(file, tree(content).put("schema", SCHEMA), paths);
+        AtomicFile.write(file, WRITER.writeValueAsString(published) + "\n");
+    }
+
+    private static ObjectNode publishable(Path file, Record content, PrivatePaths paths) {
+        ObjectNode tree = tree(content).put("schema", SCHEMA);
+        convertTexts(tree, (key, text) -> {
+            String masked = Secrets.mask(text);
+            return WITH_EXACT_PATHS.contains(key) ? masked : paths.shorten(masked);
+        });
+        return PrivateFiles.redact(file, tree, paths);
     }
 
     /** A line of a file that has a record on each. */
@@ -130,16 +150,17 @@ final class ArchiveJson {
 
     static ObjectNode withSchema(Record content) {
         ObjectNode tree = tree(content).put("schema", SCHEMA);
-        maskSecrets(tree);
+        convertTexts(tree, (key, text) -> Secrets.mask(text));
         return tree;
     }
 
-    private static void maskSecrets(ObjectNode tree) {
+    /** Converts the texts that may quote a node. The conversion gets the nearest key, and the text. */
+    private static void convertTexts(ObjectNode tree, BinaryOperator<String> conversion) {
         for (String key : List.copyOf(tree.propertyNames())) {
             if (key.equals("run") && tree.path(key) instanceof ObjectNode ofHunt) {
-                maskSecrets(ofHunt);
+                convertTexts(ofHunt, conversion);
             } else if (!IDENTIFYING.contains(key)) {
-                JsonTexts.replace(tree, key, (name, text) -> Secrets.mask(text));
+                JsonTexts.replace(tree, key, conversion);
             }
         }
     }
@@ -159,8 +180,9 @@ final class ArchiveJson {
                         file, "has no JSON object, so it is truncated or was overwritten", fix, null);
             }
             checkSchema(file, content.path("schema"), fix);
-            DEFAULTS.getOrDefault(type, complete -> {}).accept(content);
-            return MAPPER.treeToValue(content, type);
+            ObjectNode whole = PrivateFiles.restore(file, content);
+            DEFAULTS.getOrDefault(type, complete -> {}).accept(whole);
+            return MAPPER.treeToValue(whole, type);
         } catch (NoSuchFileException e) {
             throw new ArchiveException(file, "is not there", fix, e);
         } catch (IOException e) {

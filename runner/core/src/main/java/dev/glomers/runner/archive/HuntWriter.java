@@ -87,7 +87,8 @@ public final class HuntWriter {
     }
 
     public void write(HuntFailure find) {
-        ArchiveJson.write(finds().resolve(find.name() + ".json"), find);
+        ArchiveJson.write(
+                finds().resolve(find.name() + ".json"), find, manifest().run().privatePaths());
     }
 
     public synchronized void writeChecklist(List<HuntItem> items) {
@@ -124,7 +125,8 @@ public final class HuntWriter {
     }
 
     private void writeManifest() {
-        ArchiveJson.write(directory.resolve(HuntRecord.MANIFEST), manifest);
+        ArchiveJson.write(
+                directory.resolve(HuntRecord.MANIFEST), manifest, manifest.run().privatePaths());
     }
 
     /** Unlocks the hunt. Call this after the report is written. */

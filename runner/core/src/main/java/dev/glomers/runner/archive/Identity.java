@@ -1,6 +1,7 @@
 package dev.glomers.runner.archive;
 
 import dev.glomers.bench.support.Digest;
+import dev.glomers.bench.support.PrivateChecksums;
 import dev.glomers.checkers.text.Cut;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -61,8 +62,9 @@ public record Identity(
         return IfReadable.get(() -> ArchiveJson.read(directory.resolve(FILE), Identity.class, ""));
     }
 
-    public void writeIn(Path directory) {
-        ArchiveJson.writeUnmasked(CellDirectory.create(directory).resolve(FILE), this);
+    /** @param run the manifest of the run or hunt to which the directory belongs */
+    public void writeIn(Path directory, RunManifest run) {
+        ArchiveJson.writeUnmasked(CellDirectory.create(directory).resolve(FILE), this, run.privatePaths());
     }
 
     /** Names each option, variable and file that differs. Only the files that both records have can be compared. */
@@ -72,7 +74,7 @@ public record Identity(
         compare(INHERITED, inherited, here.inherited, differences);
         files.forEach((name, state) -> {
             String other = here.files.getOrDefault(name, state);
-            if (!state.equals(other)) {
+            if (!PrivateChecksums.mayBeEqual(state, other)) {
                 differences.add(describeChange(name, state, other));
             }
         });
@@ -92,7 +94,7 @@ public record Identity(
         for (String name : names) {
             String before = there.getOrDefault(name, NOT_SET);
             String now = here.getOrDefault(name, NOT_SET);
-            if (before.equals(now)) {
+            if (PrivateChecksums.mayBeEqual(before, now)) {
                 continue;
             }
             boolean areDigests = Digest.isOne(before) && Digest.isOne(now);

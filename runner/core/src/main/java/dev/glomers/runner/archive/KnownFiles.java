@@ -39,7 +39,9 @@ public record KnownFiles(Archive archive) {
     }
 
     private Path directory() {
-        return archive.folder().resolve(DIRECTORY);
+        // The answers have absolute paths and the checksums of secrets, and no workflow uploads a directory with this
+        // name.
+        return archive.folder().resolve(DIRECTORY).resolve(Archive.STORE);
     }
 
     /** Makes the directory before any node runs, since a node may list the one in which the archive is. */

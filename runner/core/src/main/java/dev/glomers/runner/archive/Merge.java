@@ -213,13 +213,17 @@ public record Merge(List<Divided> shards, List<String> passedOver, List<String> 
         }
         shards.forEach(shard -> PackedCells.checkUnpacked(shard.directory()));
         RunWriter writer = archive.startRun(manifest);
-        Identity.in(shards.get(0).directory()).ifPresent(whole -> whole.writeIn(writer.directory()));
+        Identity.in(shards.get(0).directory()).ifPresent(whole -> whole.writeIn(writer.directory(), manifest));
         Instant end = manifest.start();
         for (Divided shard : shards) {
             Run part = Archive.read(shard.directory());
             ProgramFates.of(part).addTo(writer);
             for (CellRecord cell : part.cells()) {
-                CellDirectory.copy(Archive.cellFolder(shard.directory(), cell.id()), writer.cellDirectory(cell.id()));
+                Path source = Archive.cellFolder(shard.directory(), cell.id());
+                Path target = writer.cellDirectory(cell.id());
+                CellDirectory.copy(source, target);
+                // The private part of an identity is not in the directory of its test.
+                Identity.in(source).ifPresent(identity -> identity.writeIn(target, shard.run()));
                 writer.writeCell(cell);
                 Instant ended = Objects.requireNonNullElse(
                         shard.run().end(), cell.start().plus(cell.duration()));

@@ -1,5 +1,6 @@
 package dev.glomers.runner.archive;
 
+import dev.glomers.bench.support.ShellWords;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -40,12 +41,12 @@ public record RunInputs(
         SortedMap<Path, List<String>> nodes = new TreeMap<>();
         provenance.forEach((fact, value) -> {
             if (fact.startsWith(NODE_DIRECTORY)) {
-                nodes.put(Path.of(fact.substring(NODE_DIRECTORY.length())), List.of(value.split(";? ", -1)));
+                nodes.put(absolute(fact.substring(NODE_DIRECTORY.length())), List.of(value.split(";? ", -1)));
             }
         });
         List<Path> paths = provenance.keySet().stream()
                 .filter(fact -> fact.startsWith(PATH))
-                .map(fact -> Path.of(fact.substring(PATH.length())))
+                .map(fact -> absolute(fact.substring(PATH.length())))
                 .toList();
         return path(provenance, EXPERIMENT)
                 .map(file ->
@@ -53,7 +54,18 @@ public record RunInputs(
     }
 
     private static Optional<Path> path(SortedMap<String, String> provenance, String fact) {
-        return Optional.ofNullable(provenance.get(fact)).map(value -> Path.of(value.split(BETWEEN_SHARDS, -1)[0]));
+        return Optional.ofNullable(provenance.get(fact)).map(RunInputs::absolute);
+    }
+
+    /**
+     * The path that a fact names. In a published file, it begins with a dot or a tilde. Any other relative path is that of
+     * a bundled experiment, and stays as it is.
+     */
+    static Path absolute(String fact) {
+        String path = fact.split(BETWEEN_SHARDS, -1)[0];
+        return path.matches("(?s)(~|\\.\\.?)(/.*)?")
+                ? Path.of(ShellWords.withHome(path + "/")).toAbsolutePath().normalize()
+                : Path.of(path);
     }
 
     public SortedMap<String, String> facts() {

@@ -4,6 +4,8 @@ import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.glomers.bench.support.PrivateChecksums;
+import dev.glomers.bench.support.PrivatePaths;
 import dev.glomers.checkers.text.Cut;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -16,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -137,6 +140,24 @@ public record RunManifest(
 
     public Set<String> plannedIds() {
         return plan.stream().map(PlannedCell::id).collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /**
+     * The directory in which the run was started. If only the run's published files are here, that is the working directory.
+     * Empty if the run does not record it.
+     */
+    public Optional<Path> folder() {
+        return Optional.ofNullable(provenance.get(FOLDER)).map(RunInputs::absolute);
+    }
+
+    /** Makes paths relative to the {@link #folder}. */
+    public PrivatePaths privatePaths() {
+        return folder().map(PrivatePaths::around).orElseGet(PrivatePaths::here);
+    }
+
+    /** The {@link #source} for a page. */
+    public String publishedSource() {
+        return PrivateChecksums.published(source);
     }
 
     /** Whether the run records a command line that can continue it. */

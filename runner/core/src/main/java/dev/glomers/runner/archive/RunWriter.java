@@ -1,5 +1,6 @@
 package dev.glomers.runner.archive;
 
+import dev.glomers.bench.support.PrivatePaths;
 import dev.glomers.checkers.text.Secrets;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,7 @@ public final class RunWriter {
     private final Path directory;
     private final CellTable table;
     private final WriteLock lock;
+    private final PrivatePaths paths;
     /** The rows of {@code cells.csv}, by cell, in planned order. Those of cells that are not written are empty. */
     private final Map<String, String> rows = new LinkedHashMap<>();
 
@@ -28,6 +30,7 @@ public final class RunWriter {
         this.directory = directory;
         this.manifest = manifest;
         this.lock = lock;
+        this.paths = manifest.privatePaths();
         this.table = CellTable.of(manifest);
         manifest.plan().forEach(cell -> rows.put(cell.id(), ""));
         writeManifest();
@@ -62,12 +65,15 @@ public final class RunWriter {
                 if (complete.isEmpty()) {
                     writer.discardCell(id);
                 }
-                return complete.map(cell -> writer.table.row(writer.manifest, cell))
-                        .orElse("");
+                return complete.map(writer::rowOf).orElse("");
             });
             AtomicFile.write(directory.resolve(Archive.TABLE), writer.text());
             return writer;
         });
+    }
+
+    private String rowOf(CellRecord cell) {
+        return paths.shorten(table.row(manifest, cell));
     }
 
     private String text() {
@@ -136,8 +142,8 @@ public final class RunWriter {
         if (isWritten(cell.id())) {
             throw new IllegalArgumentException("test %s is written already in %s".formatted(cell.id(), directory));
         }
-        String row = table.row(manifest, cell);
-        ArchiveJson.write(cellDirectory(cell.id()).resolve(Archive.CELL), cell);
+        String row = rowOf(cell);
+        ArchiveJson.write(cellDirectory(cell.id()).resolve(Archive.CELL), cell, paths);
         rows.put(cell.id(), row);
         Path file = directory.resolve(Archive.TABLE);
         ArchiveException.writing(
@@ -145,7 +151,7 @@ public final class RunWriter {
     }
 
     public void writeDetail(String cellId, CellDetail detail) {
-        ArchiveJson.writeDense(cellDirectory(cellId).resolve(Archive.DETAIL), detail);
+        ArchiveJson.writeDense(cellDirectory(cellId).resolve(Archive.DETAIL), detail, paths);
     }
 
     /** Moves the files of a failed attempt to {@code tries/<number>/}, with a record of its own. */
@@ -156,8 +162,8 @@ public final class RunWriter {
                 .filter(file -> !file.endsWith(Archive.TRIES))
                 .forEach(file ->
                         ArchiveException.writing(kept, () -> Files.move(file, kept.resolve(file.getFileName()))));
-        ArchiveJson.writeDense(kept.resolve(Archive.DETAIL), detail);
-        ArchiveJson.write(kept.resolve(Archive.CELL), cell);
+        ArchiveJson.writeDense(kept.resolve(Archive.DETAIL), detail, paths);
+        ArchiveJson.write(kept.resolve(Archive.CELL), cell, paths);
     }
 
     /** Where a cell keeps the files of its own test, if those of a race have taken their place. */
@@ -168,8 +174,8 @@ public final class RunWriter {
     /** Completes that directory. */
     public void writeOwnTest(CellRecord cell, CellDetail detail) {
         Path kept = ownTestFolder(cellDirectory(cell.id()));
-        ArchiveJson.writeDense(kept.resolve(Archive.DETAIL), detail);
-        ArchiveJson.write(kept.resolve(Archive.CELL), cell);
+        ArchiveJson.writeDense(kept.resolve(Archive.DETAIL), detail, paths);
+        ArchiveJson.write(kept.resolve(Archive.CELL), cell, paths);
     }
 
     public static Path tryFolder(Path cellDirectory, int number) {
@@ -178,7 +184,7 @@ public final class RunWriter {
 
     /** Adds a line to {@code run.log}. Ignores errors, since everything important is also written elsewhere. */
     public synchronized void log(Instant at, String text) {
-        String line = at + " " + Secrets.mask(text).replaceAll("\\p{Cntrl}", " ") + "\n";
+        String line = at + " " + paths.shorten(Secrets.mask(text)).replaceAll("\\p{Cntrl}", " ") + "\n";
         try {
             Files.writeString(
                     directory.resolve(Archive.LOG), line, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
@@ -194,7 +200,7 @@ public final class RunWriter {
     }
 
     private void writeManifest() {
-        ArchiveJson.write(directory.resolve(Archive.MANIFEST), manifest);
+        ArchiveJson.write(directory.resolve(Archive.MANIFEST), manifest, paths);
     }
 
     public void finish(Instant end) {

@@ -1,6 +1,7 @@
 package dev.glomers.runner.archive;
 
 import dev.glomers.bench.input.PlanFacts;
+import dev.glomers.bench.support.PrivateChecksums;
 import dev.glomers.runner.support.SystemFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -35,7 +37,7 @@ public final class ShardInputs {
     /** Adds the tests of a shard, and names what differs from the earlier shards. */
     List<String> add(Path directory, RunManifest shard) {
         List<Identity> tests = shard.plan().stream()
-                .flatMap(cell -> Identity.in(Archive.cellFolder(directory, cell.id())).stream())
+                .flatMap(cell -> identityIn(Archive.cellFolder(directory, cell.id()), cell.id()).stream())
                 .toList();
         Set<String> differences = new LinkedHashSet<>();
         for (Identity test : tests) {
@@ -51,7 +53,7 @@ public final class ShardInputs {
             });
         }
         Objects.requireNonNull(shard.shard()).whole().stream()
-                .flatMap(id -> Identity.in(referenceIn(directory, id)).stream())
+                .flatMap(id -> identityIn(referenceIn(directory, id), id).stream())
                 .forEach(references::add);
         // A reference counts once, for the first shard with which it can be compared.
         for (Identity reference : List.copyOf(references)) {
@@ -62,6 +64,18 @@ public final class ShardInputs {
             }
         }
         return List.copyOf(differences);
+    }
+
+    /** Without its private checksums, a build cannot be told from one with other variables, except by its configuration. */
+    private static Optional<Identity> identityIn(Path directory, String id) {
+        return Identity.in(directory).map(test -> {
+            SortedMap<String, String> settings = new TreeMap<>(test.settings());
+            String configuration = id.replaceAll("(^|,)(repeat|seed)=[^,]*", "");
+            settings.computeIfPresent(
+                    Identity.BUILD,
+                    (key, build) -> PrivateChecksums.areLeftOutOf(build) ? build + configuration : build);
+            return new Identity(settings, test.inherited(), test.files(), test.unseen());
+        });
     }
 
     private SortedMap<String, String> filesOfBuild(Identity test) {

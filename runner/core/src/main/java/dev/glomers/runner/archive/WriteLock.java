@@ -1,6 +1,7 @@
 package dev.glomers.runner.archive;
 
 import dev.glomers.bench.process.os.ProcessOwner;
+import dev.glomers.bench.support.PrivatePaths;
 import dev.glomers.bench.support.ShellWords;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -178,7 +179,8 @@ record WriteLock(Path file, @Nullable FileChannel channel) {
         ProcessHandle process = ProcessHandle.current();
         String since =
                 process.info().startInstant().map(start -> " since " + start).orElse("");
-        String command = argv.isEmpty() ? "" : ": glomers " + ShellWords.join(argv);
+        String command =
+                argv.isEmpty() ? "" : ": glomers " + PrivatePaths.here().shorten(ShellWords.join(argv));
         return harmless("process " + process.pid() + " on " + ProcessOwner.machine() + since + command);
     }
 

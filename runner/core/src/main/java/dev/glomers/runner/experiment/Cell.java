@@ -7,6 +7,7 @@ import dev.glomers.bench.input.InvalidTestException;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.SavedTests;
 import dev.glomers.bench.input.TestDraft;
+import dev.glomers.bench.input.secret.HiddenValues;
 import dev.glomers.bench.plan.Origin;
 import dev.glomers.bench.plan.ServiceSettings;
 import dev.glomers.bench.plan.TestOption;
@@ -141,7 +142,17 @@ public record Cell(
     }
 
     public PlannedCell planned() {
-        return new PlannedCell(id, name, parameters, records, report.equals(ReportChoice.NONE) ? null : report);
+        return new PlannedCell(id, name, shownParameters(), records, report.equals(ReportChoice.NONE) ? null : report);
+    }
+
+    /** The parameters for the archive, without the secrets among the arguments of a user's node. */
+    public SortedMap<String, String> shownParameters() {
+        if (node instanceof NodeSpec.Program) {
+            return parameters;
+        }
+        SortedMap<String, String> shown = new TreeMap<>(parameters);
+        shown.replaceAll((key, value) -> options.containsKey(key) ? value : HiddenValues.shownParameter(key, value));
+        return shown;
     }
 
     /** Probable mistakes in its node's arguments, its notes, and the limits that are not judged, a sentence each. */

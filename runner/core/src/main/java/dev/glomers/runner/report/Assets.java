@@ -2,6 +2,7 @@ package dev.glomers.runner.report;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.glomers.bench.support.PrivatePaths;
 import dev.glomers.checkers.drawing.Chart;
 import dev.glomers.checkers.text.WordTable;
 import gg.jte.ContentType;
@@ -60,6 +61,6 @@ public enum Assets {
     public static String render(String template, Object page) {
         StringOutput html = new StringOutput();
         TEMPLATES.render(template, page, html);
-        return html.toString();
+        return PrivatePaths.here().shorten(html.toString());
     }
 }

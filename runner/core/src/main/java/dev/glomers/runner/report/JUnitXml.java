@@ -2,6 +2,7 @@ package dev.glomers.runner.report;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.glomers.bench.support.PrivatePaths;
 import dev.glomers.checkers.drawing.Markup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellWarning;
@@ -37,15 +38,15 @@ public record JUnitXml(Run run, Markup xml) {
         Markup attributes = new Markup()
                 .add(" tests=\"$\" failures=\"$\" errors=\"$\"", counts.tests(), counts.failures(), counts.errors())
                 .add(" skipped=\"$\" time=\"$\"", counts.skipped(), seconds(spent));
-        return new Markup()
+        Markup suite = new Markup()
                 .raw("<?xml version=\"1.0\" encoding=\"UTF-8\"?>")
                 .add("<testsuites$>\n<testsuite name=\"$\"$", attributes, run.experiment(), attributes)
                 .add(" timestamp=\"$\">\n<properties>", run.start())
                 .add("<property name=\"question\" value=\"$\"/>", run.question())
                 .add("<property name=\"engine\" value=\"$\"/>", run.engine())
                 .add("<property name=\"harness\" value=\"$\"/></properties>\n", run.harness())
-                .add("$</testsuite>\n</testsuites>\n", cases)
-                .toString();
+                .add("$</testsuite>\n</testsuites>\n", cases);
+        return PrivatePaths.here().shorten(suite.toString());
     }
 
     private String write() {

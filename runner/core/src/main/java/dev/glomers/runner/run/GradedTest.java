@@ -47,7 +47,7 @@ record GradedTest(
         return new CellRecord(
                         cell.id(),
                         cell.name(),
-                        cell.parameters(),
+                        cell.shownParameters(),
                         result.status(),
                         grading.grade(),
                         grading.results(),

@@ -107,7 +107,7 @@ record KnownTest(String record, Grounds grounds, Files files) {
                 stored.withWarnings(warnings),
                 set(CellRecord::id).to(cell.id()),
                 set(CellRecord::name).to(cell.name()),
-                set(CellRecord::parameters).to(cell.parameters()),
+                set(CellRecord::parameters).to(cell.shownParameters()),
                 set(CellRecord::grade).to(Grading.gradeOf(results)),
                 set(CellRecord::expectations).to(results),
                 set(CellRecord::explanation)

@@ -69,6 +69,6 @@ public record LastResults(Set<String> failed, boolean hasAny) {
     private static boolean hasSameNode(CellRecord last, Cell cell) {
         return NODE.stream()
                 .allMatch(name -> Objects.equals(
-                        cell.parameters().get(name), last.parameters().get(name)));
+                        cell.shownParameters().get(name), last.parameters().get(name)));
     }
 }

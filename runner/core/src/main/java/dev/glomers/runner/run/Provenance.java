@@ -2,8 +2,11 @@ package dev.glomers.runner.run;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.glomers.bench.input.secret.HiddenValues;
 import dev.glomers.bench.process.image.Image;
 import dev.glomers.bench.support.WorkingDirectory;
+import dev.glomers.bench.support.yaml.YamlReader;
+import dev.glomers.checkers.history.TextFile;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.engine.JarHash;
@@ -48,7 +51,7 @@ public final class Provenance {
         });
         files.forEach((name, file) -> {
             boolean isNode = name.startsWith(NODE);
-            (isNode ? sha256(file) : IfReadable.get(() -> JarHash.of(file))).ifPresent(hash -> {
+            (isNode ? sha256OfNode(file) : IfReadable.get(() -> JarHash.of(file))).ifPresent(hash -> {
                 facts.put(name + "-sha256", hash);
                 Projects.rootOf(file).ifPresent(project -> facts.put(name + "-sha256-as-built", hash));
             });
@@ -143,6 +146,14 @@ public final class Provenance {
                         image.digest().replace("sha256:", ""),
                         (earlier, later) -> earlier + " " + later));
         return facts;
+    }
+
+    /** The file of services is their experiment. Its whole hash would confirm a guess of a password in it. */
+    private static Optional<String> sha256OfNode(Path file) {
+        return file.toString().matches(".*\\.ya?ml")
+                ? IfReadable.get(() ->
+                        DigestUtils.sha256Hex(HiddenValues.hide(TextFile.read(file, 4 * YamlReader.MAX_CHARACTERS))))
+                : sha256(file);
     }
 
     private static Optional<String> sha256(Path file) {

@@ -72,7 +72,7 @@ public final class RunIdentities {
     }
 
     private Optional<CellWarning> write(Cell cell, Identity identity) {
-        identity.writeIn(Archive.cellFolder(directory, cell.id()));
+        identity.writeIn(Archive.cellFolder(directory, cell.id()), manifest);
         return changedFile(identity)
                 .map(name ->
                         CellWarning.other(name + " has changed during the run, so its tests had different nodes."));
@@ -82,7 +82,7 @@ public final class RunIdentities {
     void writeReference(Cell cell) {
         identities
                 .of(planned(cell), new UsedFiles(), Instant.now())
-                .writeIn(ShardInputs.referenceIn(directory, cell.id()));
+                .writeIn(ShardInputs.referenceIn(directory, cell.id()), manifest);
     }
 
     private Optional<String> changedFile(Identity identity) {

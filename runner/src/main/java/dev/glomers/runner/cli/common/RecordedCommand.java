@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.common;
 
+import dev.glomers.bench.input.StoredSecrets;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunManifest;
 import java.io.PrintWriter;
@@ -23,7 +24,7 @@ public record RecordedCommand(Run run) {
 
     /** The directory in which the run's relative paths begin. */
     public static Path directoryOf(RunManifest run) {
-        return Path.of(run.provenance().getOrDefault(RunManifest.FOLDER, "")).toAbsolutePath();
+        return run.folder().orElse(Path.of("")).toAbsolutePath();
     }
 
     /** Why the command line can't be repeated; empty if it can. */
@@ -46,6 +47,7 @@ public record RecordedCommand(Run run) {
      */
     public ExitCode execute(GlomersCommand caller, int repeats, List<String> flags, PrintWriter out, PrintWriter err) {
         List<String> arguments = new ArrayList<>(run.manifest().argv());
+        arguments.replaceAll(StoredSecrets::revealWord);
         arguments.addAll(1, List.of(RUN + "=" + run.directory(), REPEATS + "=" + repeats));
         arguments.addAll(arguments.contains("--") ? arguments.indexOf("--") : arguments.size(), flags);
         return ExitCode.of(((Program) caller.spec().root().userObject()).execute(arguments, out, err));

@@ -213,7 +213,7 @@ public final class HuntCommand extends SearchCommand {
             Terminal terminal = terminal();
             Watcher watcher = new Watcher(writer, known, terminal);
             HuntRun huntRun = new HuntRun(engine, cells, limits, part, how, watcher);
-            identity.writeIn(writer.directory());
+            identity.writeIn(writer.directory(), writer.manifest().run());
             huntRun.recordIn(identities.apply(writer.directory()));
             writer.writeChecklist(huntRun.checklist());
             terminal.text("Up to " + Plural.of(huntRun.maxTests(), "test") + ", seeds " + from + " to "

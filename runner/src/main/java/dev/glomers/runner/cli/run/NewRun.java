@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.run;
 
+import dev.glomers.bench.process.program.ShellSecrets;
 import dev.glomers.bench.support.Version;
 import dev.glomers.bench.support.yaml.Problem;
 import dev.glomers.runner.archive.Archive;
@@ -52,7 +53,7 @@ record NewRun(
 
     RunWriter start(Archive archive, RunManifest manifest, RunOptions options) {
         RunWriter writer = archive.startRun(manifest);
-        identity(manifest, options).writeIn(writer.directory());
+        identity(manifest, options).writeIn(writer.directory(), manifest);
         return writer;
     }
 
@@ -92,7 +93,7 @@ record NewRun(
                         chosen.engine().harness(),
                         provenance,
                         seed,
-                        argv,
+                        ShellSecrets.hide(argv),
                         cells().stream().map(Cell::planned).toList(),
                         shard,
                         start,

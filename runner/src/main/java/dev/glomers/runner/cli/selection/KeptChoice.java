@@ -1,6 +1,8 @@
 package dev.glomers.runner.cli.selection;
 
 import dev.glomers.bench.process.program.SearchPath;
+import dev.glomers.bench.process.program.ShellSecrets;
+import dev.glomers.bench.support.PrivatePaths;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.bench.support.WorkingDirectory;
 import dev.glomers.runner.archive.ProgramFates;
@@ -74,7 +76,8 @@ final class KeptChoice {
         }
         if (!build.isEmpty()) {
             String back = folder.equals(here) ? "" : "cd " + ShellWords.quoted(folder.relativize(here)) + " && ";
-            keys += ", build: " + quoted(back + build);
+            keys += ", build: "
+                    + quoted(back + ShellSecrets.hide(List.of(build)).get(0));
         }
         return keys.isEmpty() && words.size() == 1 && !isInstalled
                 ? words.get(0)
@@ -82,7 +85,9 @@ final class KeptChoice {
     }
 
     private static String from(Path folder, Path file) {
-        return file.startsWith(folder) ? "./" + folder.relativize(file) : file.toString();
+        return file.startsWith(folder)
+                ? "./" + folder.relativize(file)
+                : PrivatePaths.around(folder).shorten(file.toString());
     }
 
     private static String oneOrList(List<String> words) {

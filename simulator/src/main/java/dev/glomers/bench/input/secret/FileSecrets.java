@@ -2,6 +2,7 @@ package dev.glomers.bench.input.secret;
 
 import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.bench.support.yaml.YamlValues;
+import dev.glomers.checkers.text.CredentialOptions;
 import dev.glomers.checkers.text.Secret;
 import dev.glomers.checkers.text.Secrets;
 import java.nio.file.Path;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -23,9 +23,6 @@ public final class FileSecrets {
 
     /** A field of a form, a query or a JSON body that is written as one string. */
     private static final Pattern FIELD = Pattern.compile("(?<![\\w-])([\\w-]++)(?:=|\": *\")([^\\s&;\"]+)");
-
-    /** An option of a command with a value that is neither a variable nor the path of a file. */
-    private static final Pattern OPTION = Pattern.compile("--?([\\w.-]+)=(?![$/.~]|.*\\.[a-z]{3,4}$)(.+)");
 
     /** In a Compose file, such a password is usually the name of the product, of which its logs are full. */
     private static final Pattern SHORT_WORD = Pattern.compile("[a-z]{1,9}");
@@ -58,7 +55,7 @@ public final class FileSecrets {
                 YamlValues.values(root).entrySet()) {
             List<String> path = entry.getKey();
             String text = entry.getValue().text();
-            if (ValueKind.of(path) == ValueKind.AXIS) {
+            if (ValueKind.of(path) == ValueKind.AXIS || isPlainParameter(path, text)) {
                 axes.add(text);
             } else if (!path.isEmpty()) {
                 secrets.search(path, text, previous);
@@ -73,7 +70,13 @@ public final class FileSecrets {
         return secrets.found;
     }
 
-    /** A variable that a node gets. Its name can only add to what is masked. */
+    private static boolean isPlainParameter(List<String> path, String value) {
+        return ValueKind.of(path) == ValueKind.PARAMETER
+                && !CredentialOptions.isOne(path.get(path.size() - 1), value)
+                && !new Secret("", value, Secret.Kind.TEXT, Optional.empty()).looksConfidential();
+    }
+
+    /** A variable that a service gets. Its name can only add to what is masked. */
     public static Secret ofVariable(String name, String value, Optional<Path> source) {
         boolean isCredential =
                 Secret.isCredential(name) && !SHORT_WORD.matcher(value).matches();
@@ -85,17 +88,29 @@ public final class FileSecrets {
         // Stored plans have names such as login.send.password, or CASE.login.send.password.
         String name = String.join(".", path).replaceFirst("^cases\\.", "").replaceFirst("(^|\\.)workload\\.", "$1");
         ValueKind kind = ValueKind.of(path);
-        if (kind == ValueKind.VARIABLE) {
+        String key = path.get(path.size() - 1);
+        boolean isOfNode = path.contains("node") || path.contains("nodes");
+        if ((kind == ValueKind.VARIABLE || kind == ValueKind.PARAMETER)
+                && isOfNode
+                && CredentialOptions.isOne(key, text)) {
+            found.add(new Secret(name, text, Secret.Kind.CREDENTIAL, source));
+        } else if (kind == ValueKind.VARIABLE) {
             found.add(ofVariable(name, text, source));
         } else if (kind == ValueKind.FIELD) {
             addField(name, path.contains("databases") ? text : constantIn(text));
         } else if (kind != ValueKind.OTHER || path.contains("command") || path.contains("send")) {
             found.add(new Secret(name, text, Secret.Kind.TEXT, source));
         }
-        Matcher option = OPTION.matcher(text.startsWith("-") ? text : previous + "=" + text);
-        if (path.contains("command") && option.matches() && Secret.isCredential(option.group(1))) {
-            // The name of the option outlasts an edit of the command, unlike its index.
-            found.add(ofVariable(name.replaceFirst("\\d+$", option.group(1)), option.group(2), source));
+        if (kind == ValueKind.COMMAND || path.contains("command")) {
+            List<String> words = previous.matches("--?[\\w.-]+") ? List.of(previous, text) : List.of(text);
+            for (CredentialOptions.Credential credential : CredentialOptions.in(words)) {
+                // The name of the option outlasts an edit of the command, unlike its index.
+                String ofOption = name.replaceFirst("\\.\\d+$", "") + "." + credential.option();
+                found.add(
+                        kind == ValueKind.COMMAND
+                                ? new Secret(ofOption, credential.value(), Secret.Kind.CREDENTIAL, source)
+                                : ofVariable(ofOption, credential.value(), source));
+            }
         }
         if (kind == ValueKind.PREPARATION) {
             addSegments(name, text);

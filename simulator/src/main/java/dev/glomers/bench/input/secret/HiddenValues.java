@@ -6,6 +6,7 @@ import dev.glomers.bench.support.yaml.Problems;
 import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.bench.support.yaml.YamlReader;
 import dev.glomers.bench.support.yaml.YamlValues;
+import dev.glomers.checkers.text.CredentialOptions;
 import dev.glomers.checkers.text.Secret;
 import dev.glomers.checkers.text.Secrets;
 import java.util.LinkedHashMap;
@@ -53,12 +54,18 @@ public final class HiddenValues {
         Set<Location> used = new TreeSet<>();
         Map<Location, Yaml.Scalar> anchors = new TreeMap<>();
         for (Yaml document : documents) {
-            YamlValues.values(document).forEach((path, value) -> {
+            String previous = "";
+            for (Map.Entry<List<String>, Yaml.Scalar> entry :
+                    YamlValues.values(document).entrySet()) {
+                List<String> path = entry.getKey();
+                Yaml.Scalar value = entry.getValue();
                 boolean isAnchor = ValueKind.of(path) == ValueKind.ANCHOR;
                 if (!isAnchor) {
                     used.add(value.at());
                 }
-                String shown = shown(path, value.text());
+                boolean isOfCommand = ValueKind.of(path) == ValueKind.COMMAND;
+                String shown = shown(path, isOfCommand ? withoutCredentials(previous, value.text()) : value.text());
+                previous = value.text();
                 if (value.kind() != Yaml.Kind.NULL && !shown.equals(value.text())) {
                     (isAnchor ? anchors : hidden)
                             .merge(
@@ -66,7 +73,7 @@ public final class HiddenValues {
                                     withText(value, shown),
                                     (one, other) -> one.text().equals(shown) ? one : withText(value, MARK));
                 }
-            });
+            }
         }
         anchors.keySet().removeAll(used);
         hidden.putAll(anchors);
@@ -85,6 +92,8 @@ public final class HiddenValues {
         }
         return switch (ValueKind.of(path)) {
             case AXIS -> value;
+            case PARAMETER -> shownParameter(key, value);
+            case COMMAND -> Secrets.maskWith(MARK, withoutCredentials("", value));
             case VARIABLE ->
                 key.matches("\\d+") ? nameIn(value).map(name -> name + MARK).orElse(value) : MARK;
             case FIELD -> OF_WORKLOAD.matcher(value).matches() && !path.contains("databases") ? value : MARK;
@@ -102,6 +111,17 @@ public final class HiddenValues {
                         ? Secrets.maskWith(MARK, value)
                         : withoutQuotes(value);
         };
+    }
+
+    /** What results may show of the value of a node's argument. */
+    public static String shownParameter(String name, String value) {
+        return withoutQuotes(withoutCredentials("--" + name, value));
+    }
+
+    /** @param previous the word before this one, which may be the name of an option */
+    private static String withoutCredentials(String previous, String word) {
+        return CredentialOptions.replace(List.of(previous, word), credential -> MARK)
+                .get(1);
     }
 
     /** Whether a value has no content of its own: it is empty, or a variable such as {@code $ADDRESS} or {@code ${TAG}}. */
@@ -186,7 +206,7 @@ public final class HiddenValues {
                 .flatMap(document -> YamlValues.values(document).values().stream())
                 .map(Yaml.Scalar::text)
                 .collect(Collectors.joining("\n"));
-        return "\n# Only the file itself has the hidden values. Checksum: " + Checksum.of(values) + "\n";
+        return "\n# Only the file itself has the hidden values. Checksum: " + Checksum.ofSecret(values) + "\n";
     }
 
     /** Empty if the text is no YAML. */

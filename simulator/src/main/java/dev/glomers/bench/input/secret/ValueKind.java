@@ -14,6 +14,10 @@ enum ValueKind {
     SCRIPT,
     /** A word of a service's command. */
     ARGUMENT,
+    /** The value of an argument below a node's {@code args}. Reports show it as a parameter, unless it is a secret. */
+    PARAMETER,
+    /** A word of a node's command, or the script that builds it. */
+    COMMAND,
     /** The method and the URL of a request. */
     REQUEST,
     /** The method and the URL of a login or a set-up, whose path may have a token. */
@@ -81,7 +85,10 @@ enum ValueKind {
         if (at(path, path.size() - 2).equals("env")) {
             return VARIABLE;
         }
-        return path.contains("args") ? AXIS : OTHER;
+        if (at(path, path.size() - 2).equals("args")) {
+            return PARAMETER;
+        }
+        return path.contains("command") || at(path, path.size() - 1).equals("build") ? COMMAND : OTHER;
     }
 
     private static ValueKind inService(List<String> path) {

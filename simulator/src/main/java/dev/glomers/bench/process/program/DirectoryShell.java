@@ -42,6 +42,19 @@ public final class DirectoryShell {
         return arguments;
     }
 
+    /** The variables that such a shell exports, wherever it stands among these words. Each has the form {@code NAME=value}. */
+    static List<String> exportsIn(List<String> words) {
+        for (int i = 0; i < words.size(); i++) {
+            Matcher script = SCRIPT.matcher(words.get(i));
+            if (script.matches()) {
+                // The script's name and the directory come first.
+                int count = Integer.parseInt(script.group(1)) - 1;
+                return words.stream().skip(i + 3L).limit(Math.max(0, count)).toList();
+            }
+        }
+        return List.of();
+    }
+
     /**
      * The file that such a shell runs. Empty for any other command, and for a program that the shell looks up in the
      * PATH.

@@ -1,13 +1,10 @@
 package dev.glomers.bench.process.program;
 
 import dev.glomers.bench.support.RunScope;
-import dev.glomers.checkers.text.Secret;
-import dev.glomers.checkers.text.Secrets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -79,16 +76,6 @@ public final class InheritedVariables {
     /** Whether a variable only says who has logged in, and where. */
     public static boolean isOfSession(String name) {
         return OF_SESSION.matcher(name).matches() || name.equals("HOME");
-    }
-
-    /** Masks the values of these variables in the output of nodes from now on, unless they describe the user's session. */
-    static void mask(Map<String, String> inherited) {
-        Secrets.add(inherited.entrySet().stream()
-                .filter(variable -> !OF_SESSION.matcher(variable.getKey()).matches()
-                        && !variable.getValue().startsWith("/"))
-                .map(variable ->
-                        new Secret(variable.getKey(), variable.getValue(), Secret.Kind.SETTING, Optional.empty()))
-                .toList());
     }
 
     private static Pattern patternOf(String list) {

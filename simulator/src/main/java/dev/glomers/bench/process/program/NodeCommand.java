@@ -159,9 +159,7 @@ public record NodeCommand(
     public ProcessBuilder reproducibleProcess(List<String> words, Path storage, Map<String, String> defaults)
             throws IOException {
         return process(words, storage, inherited -> {
-            SortedMap<String, String> passed = inheritedVariables();
-            InheritedVariables.mask(passed);
-            inherited.keySet().retainAll(passed.keySet());
+            inherited.keySet().retainAll(inheritedVariables().keySet());
             recorded.ifPresent(inherited::putAll);
             inherited.putAll(defaults);
         });
@@ -194,6 +192,7 @@ public record NodeCommand(
             throw new IOException("Cannot run " + program + " in " + directory
                     + ", because there is no such directory. Create it, or choose another working directory.");
         }
+        ShellSecrets.noteLaunch(arguments);
         ProcessBuilder builder = new ProcessBuilder(words).directory(directory.toFile());
         Map<String, String> all = builder.environment();
         adjustInherited.accept(all);

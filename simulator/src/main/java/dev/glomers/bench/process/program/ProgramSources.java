@@ -26,8 +26,11 @@ public final class ProgramSources {
     private static final Pattern SEPARATORS = Pattern.compile("[\\s:=,;'\"*]+");
     private static final Pattern INTERPRETER =
             Pattern.compile("(ba|da|z)?sh|env|python[0-9.]*|node|deno|bun|ruby|perl|java|go|bb|dotnet");
-    private static final Pattern SOURCE = Pattern.compile("package\\.json|.*\\.(bash|sh|py|rb|pl|php|lua|jl|[cm]?[jt]s"
-            + "|go|rs|java|class|jar|kts?|scala|clj[cs]?|exs?|erl|beam|hs|ml|prisma|ya?ml|toml|ini|conf|properties)");
+    private static final String CODE_ENDINGS =
+            "bash|sh|py|rb|pl|php|lua|jl|[cm]?[jt]s|go|rs|java|class|jar|kts?|scala|clj[cs]?|exs?|erl|beam|hs|ml";
+    private static final Pattern CODE = Pattern.compile("Dockerfile|.*\\.(" + CODE_ENDINGS + "|pyc|dll|so(\\.\\d+)*)");
+    private static final Pattern SOURCE =
+            Pattern.compile("package\\.json|.*\\.(" + CODE_ENDINGS + "|prisma|ya?ml|toml|ini|conf|properties)");
     private static final Pattern SKIPPED_DIRECTORY =
             Pattern.compile("\\..*|store|results|node_modules|site-packages|venv|__pycache__|bench-nodes-.*");
     private static final Pattern SYSTEM_DIRECTORY =
@@ -51,6 +54,15 @@ public final class ProgramSources {
         }
         sources.addFilesOfDirectories();
         return List.copyOf(sources.files);
+    }
+
+    /**
+     * Whether a file is a program or its code. Any other file, such as a configuration, may differ from a public template
+     * only in a password.
+     */
+    public static boolean isCode(Path file) {
+        String name = String.valueOf(file.getFileName());
+        return CODE.matcher(name).matches() || !name.contains(".") && Files.isExecutable(file);
     }
 
     private void addNamed(String name, List<Path> bases) {

@@ -4,6 +4,7 @@ import dev.glomers.bench.input.SavedStores;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.session.Status;
+import dev.glomers.bench.support.json.Redaction;
 import dev.glomers.bench.support.store.SyscallRecords;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnException;
@@ -80,6 +81,7 @@ public record ReplayComparison(
             // The nodes' files can be large, and the plan is that of the first run.
             TemporaryDirectory.delete(second.resolve("node-storage"));
             Files.deleteIfExists(second.resolve(SavedStores.PLAN));
+            Files.deleteIfExists(second.resolve(SavedStores.PLAN + Redaction.ENDING));
             Files.move(second, first.resolve(SECOND_RUN));
         }
         return comparison;

@@ -1,6 +1,7 @@
 package dev.glomers.runner.report.command;
 
 import dev.glomers.bench.process.program.Launchers;
+import dev.glomers.bench.support.PrivatePaths;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.runner.archive.HarnessKind;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -60,8 +60,7 @@ record DockerRunCommand(
         List<String> rest = new ArrayList<>();
         if (options.stream().anyMatch(option -> option.matches("--node(=.*)?"))) {
             // Its path may be relative.
-            Optional.ofNullable(facts().get(RunManifest.FOLDER))
-                    .ifPresent(folder -> rest.addAll(List.of("-w", folder)));
+            manifest.folder().ifPresent(folder -> rest.addAll(List.of("-w", folder.toString())));
         }
         for (Map.Entry<String, String> variable : variables.entrySet()) {
             rest.addAll(List.of("-e", variable.getKey() + "=" + variable.getValue()));
@@ -75,7 +74,7 @@ record DockerRunCommand(
             rest.addAll(List.of("--maelstrom", "/opt/maelstrom"));
         }
         rest.addAll(options);
-        words.add(Launchers.shell(rest));
+        rest.forEach(word -> words.add(inShell(word)));
         return String.join(" ", words);
     }
 
@@ -109,14 +108,18 @@ record DockerRunCommand(
             return "-v \"$PWD\"" + Launchers.shell(List.of(source + ":" + target + ":ro"));
         }
         if (source.toString().contains(":")) {
-            return Launchers.shell(
-                    List.of("--mount", "type=bind,\"source=" + source + "\",\"target=" + target + "\",readonly"));
+            return "--mount " + inShell("type=bind,\"source=" + source + "\",\"target=" + target + "\",readonly");
         }
         Path here = Path.of("").toAbsolutePath();
         if (!inputs.isInContainer() && source.startsWith(here)) {
-            return "-v \"$PWD\"" + Launchers.shell(List.of("/" + here.relativize(source) + ":" + target + ":ro"));
+            return "-v \"$PWD\"" + inShell("/" + here.relativize(source) + ":" + target + ":ro");
         }
-        return Launchers.shell(List.of("-v", source + ":" + target + ":ro"));
+        return "-v " + inShell(source + ":" + target + ":ro");
+    }
+
+    /** Docker needs absolute paths, which a report must not show. */
+    private static String inShell(String word) {
+        return PrivatePaths.here().inShell(word);
     }
 
     /** What the line needs, and what it can promise. */

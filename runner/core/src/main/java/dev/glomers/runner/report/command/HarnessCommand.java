@@ -89,7 +89,10 @@ record HarnessCommand(
         Optional<String> path = executable.or(() -> program.map(name -> launcher));
         RecordedArguments command =
                 start.relative(command(path.map(it -> List.of("--bin", it)).orElse(List.of()), program));
-        return isExecutableHere() && !flags.contains("--cwd") && !command.hasHiddenValues()
+        return isExecutableHere()
+                        && !flags.contains("--cwd")
+                        && !command.hasHiddenValues()
+                        && !command.passesPrivatePath(start.manifest())
                 ? start.enter() + TestHints.maelstrom(command.words())
                 : "";
     }

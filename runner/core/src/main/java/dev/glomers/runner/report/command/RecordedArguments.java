@@ -6,6 +6,7 @@ import dev.glomers.bench.process.program.DirectoryShell;
 import dev.glomers.bench.sim.FaultModel;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.text.Secret;
+import dev.glomers.runner.archive.RunManifest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -73,9 +74,11 @@ record RecordedArguments(List<String> flags, List<String> ofNode) {
                 ofNode);
     }
 
-    /** Whether the node gets a path in this directory. It cannot be made relative, since the node runs elsewhere. */
-    boolean passesPathIn(Path directory) {
-        return ofNode.stream().anyMatch(word -> word.contains(directory + "/"));
+    /** Whether the node gets a path in the run's project or the user's home. It cannot be made relative, since the node runs elsewhere. */
+    boolean passesPrivatePath(RunManifest run) {
+        String words = String.join(" ", ofNode);
+        return run.folder().filter(folder -> words.contains(folder + "/")).isPresent()
+                || !run.privatePaths().shorten(words).equals(words);
     }
 
     /** Whether only the experiment has some values of the node. */

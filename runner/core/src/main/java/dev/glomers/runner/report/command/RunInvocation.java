@@ -2,6 +2,7 @@ package dev.glomers.runner.report.command;
 
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.program.Launchers;
+import dev.glomers.bench.support.PrivatePaths;
 import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.runner.archive.RunClock;
 import dev.glomers.runner.archive.RunManifest;
@@ -20,7 +21,7 @@ record RunInvocation(RunManifest manifest, Path directory) {
 
     /** Where the paths of the command line lead to the same files. Empty if this is unknown, or on another machine. */
     Optional<Path> folder() {
-        return recordedFolder().filter(Files::isDirectory);
+        return manifest.folder().filter(Files::isDirectory);
     }
 
     String image() {
@@ -34,25 +35,20 @@ record RunInvocation(RunManifest manifest, Path directory) {
 
     /** The command {@code glomers test} with these arguments. Empty if it would not work in a copy of the project. */
     Optional<String> test(RecordedArguments recorded) {
-        return recordedFolder().filter(recorded::passesPathIn).isPresent()
+        return recorded.passesPrivatePath(manifest)
                 ? Optional.empty()
                 : relative(recorded).forGlomers().map(words -> enter() + TestHints.glomers(folder(), words));
     }
 
     RecordedArguments relative(RecordedArguments recorded) {
-        return recordedFolder().map(recorded::relativeTo).orElse(recorded);
-    }
-
-    private Optional<Path> recordedFolder() {
-        return Optional.ofNullable(manifest.provenance().get(RunManifest.FOLDER))
-                .map(Path::of);
+        return manifest.folder().map(recorded::relativeTo).orElse(recorded);
     }
 
     /** Leads to the directory in which the run was started, if the report is written in another one. */
     String enter() {
         Path here = Path.of("").toAbsolutePath();
         return folder().filter(start -> !start.equals(here))
-                .map(start -> "cd " + Launchers.shell(List.of(Launchers.argument(here, start))) + " && ")
+                .map(start -> "cd " + PrivatePaths.here().inShell(Launchers.argument(here, start)) + " && ")
                 .orElse("");
     }
 

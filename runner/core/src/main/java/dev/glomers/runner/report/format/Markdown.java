@@ -2,6 +2,7 @@ package dev.glomers.runner.report.format;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.glomers.bench.support.PrivatePaths;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
@@ -32,7 +33,7 @@ public final class Markdown {
             }
         };
         TEMPLATES.render(template, page, text);
-        return text.toString().stripTrailing() + "\n";
+        return PrivatePaths.here().shorten(text.toString()).stripTrailing() + "\n";
     }
 
     public static String block(String language, String code) {

@@ -1,5 +1,6 @@
 package dev.glomers.runner.run.identity;
 
+import dev.glomers.bench.support.PrivatePaths;
 import dev.glomers.bench.input.ProjectRoot;
 import dev.glomers.bench.support.WorkingDirectory;
 import dev.glomers.runner.experiment.Cell;
@@ -40,7 +41,7 @@ record FileNames(Path anchor, Path project, Optional<Built> built) {
     /** The name begins with {@code ./}, {@code ../} or {@code /}. */
     String nameOf(Path path) {
         Path original = built.map(its -> its.originOf(path)).orElse(path);
-        if (!original.startsWith(project) || project.getNameCount() == 0) {
+        if (!original.startsWith(project) || project.getNameCount() == 0 || PrivatePaths.entersHome(anchor, original)) {
             return original.toString();
         }
         Path relative = anchor.relativize(original);

@@ -1,6 +1,7 @@
 package dev.glomers.runner.run.identity;
 
 import dev.glomers.bench.process.cache.UsedFiles;
+import dev.glomers.bench.process.program.ProgramSources;
 import dev.glomers.bench.support.Digest;
 import dev.glomers.runner.archive.Identity;
 import dev.glomers.runner.archive.IfReadable;
@@ -97,7 +98,10 @@ final class FileStates {
         String status = ContentDigest.statusOf(path);
         String digest = digests.get(status);
         if (digest == null) {
-            digest = ContentDigest.of(path) + (Files.isExecutable(path) ? ", executable" : "");
+            String content = ContentDigest.of(path);
+            boolean mayHaveSecret = !SystemFiles.include(path) && !ProgramSources.isCode(path);
+            digest = (mayHaveSecret ? Digest.asPrivate(content) : content)
+                    + (Files.isExecutable(path) ? ", executable" : "");
             digests.put(status, digest);
         }
         return digest;

@@ -19,7 +19,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** The identity of a whole run or hunt. It is the same for all shards, and for any number of repeats. */
 public final class PlannedIdentity {
@@ -38,7 +37,7 @@ public final class PlannedIdentity {
                         cells, cell -> CellGroup.idWithoutRepetition(cell.id(), cell.parameters()))
                 .values()) {
             Cell first = repeats.get(0).withoutRepetition();
-            first.parameters()
+            first.shownParameters()
                     .forEach((name, value) ->
                             values.computeIfAbsent(name, any -> new TreeSet<>()).add(value));
             nodes.computeIfAbsent(first.node(), any -> describeNode(first));
@@ -65,10 +64,7 @@ public final class PlannedIdentity {
             words.add(build.script());
             build.revision().map(NodeBuild.Revision::commit).ifPresent(words::add);
         });
-        // An argument may be a secret.
-        return words.stream()
-                .map(word -> word.startsWith("/") ? names.nameOf(Path.of(word)) : word)
-                .map(Checksum::of)
-                .collect(Collectors.joining(" "));
+        words.replaceAll(word -> word.startsWith("/") ? names.nameOf(Path.of(word)) : word);
+        return Checksum.ofCommand(words);
     }
 }

@@ -23,8 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Makes the {@link Identity} of each test of one run or hunt, and compares those of earlier tests with the present. */
 public final class TestIdentities {
@@ -171,9 +169,9 @@ public final class TestIdentities {
 
     /** A script and a variable may have a secret. */
     private static String buildOf(NodeSetup.Built built, NodeSetup setup) {
-        Stream<String> texts = Stream.concat(
-                Stream.of(built.by().script()),
-                setup.environment().entrySet().stream().map(Object::toString));
-        return Digest.of(texts.map(Checksum::of).collect(Collectors.joining(" ")));
+        StringBuilder checksums =
+                new StringBuilder(Checksum.ofCommand(List.of(built.by().script())));
+        setup.environment().forEach((name, value) -> checksums.append(" " + name + "=" + Checksum.ofSecret(value)));
+        return Digest.of(checksums.toString());
     }
 }

@@ -4,7 +4,6 @@ import dev.glomers.bench.process.os.HostCommands;
 import dev.glomers.bench.process.os.ProcessFamily;
 import dev.glomers.checkers.text.ControlCharacters;
 import dev.glomers.checkers.text.Cut;
-import dev.glomers.checkers.text.Secrets;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -107,7 +106,7 @@ public final class BuildLog {
     }
 
     void addAll(InputStream in) throws IOException {
-        try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.APPEND)) {
+        try (OutputStream out = new MaskedLines(Files.newOutputStream(file, StandardOpenOption.APPEND))) {
             IOUtils.copyLarge(in, out, 0, PART_BYTES);
             byte[] end = {};
             long skipped = 0;
@@ -144,8 +143,7 @@ public final class BuildLog {
     private List<String> lastOutput() {
         try (InputStream in = Files.newInputStream(file)) {
             in.skipNBytes(start);
-            return ControlCharacters.withoutColours(
-                            Secrets.maskOutput(new String(in.readAllBytes(), StandardCharsets.UTF_8)))
+            return ControlCharacters.withoutColours(new String(in.readAllBytes(), StandardCharsets.UTF_8))
                     .lines()
                     .filter(line -> !line.isBlank())
                     .map(line -> Cut.at(line.replace("\t", " "), MAX_LINE))
