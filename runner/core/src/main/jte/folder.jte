@@ -4,9 +4,9 @@
 !{String title = page.names().get(page.names().size() - 1);}
 @template.page(assets = Assets.DIRECTORY, title = title, content = @`
 <header class="bar">
-<nav aria-label="breadcrumbs"><a href="/"><b>Glomers</b></a>
+<nav aria-label="breadcrumbs"><a href="${page.ancestor(0)}"><b>Glomers</b></a>
 @for(int depth = 1; depth < page.names().size(); depth++)
-<span class="quiet">/</span> <a href="${DirectoryPage.address(page.names().subList(0, depth))}">${page.names().get(depth - 1)}</a>
+<span class="quiet">/</span> <a href="${page.ancestor(depth)}">${page.names().get(depth - 1)}</a>
 @endfor
 </nav>
 </header>

@@ -15,7 +15,8 @@ import picocli.CommandLine.Option;
                 Browse the archive on a local web server.
 
                 The server shows reports, histories, logs, and the progress of running commands. It listens only on
-                this machine, changes nothing, and runs until you press Ctrl-C.
+                this machine, changes nothing, and runs until you press Ctrl-C. The address that it prints has a random
+                token, without which other users of the machine cannot read anything.
                 """)
 public final class ServeCommand extends ArchiveCommand {
     /** The port of {@code lein run serve} and {@code maelstrom serve}. */

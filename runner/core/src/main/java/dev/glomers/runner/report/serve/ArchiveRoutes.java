@@ -2,6 +2,7 @@ package dev.glomers.runner.report.serve;
 
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.ArchiveException;
+import dev.glomers.runner.archive.DirectoryName;
 import dev.glomers.runner.archive.PackedCells;
 import dev.glomers.runner.archive.TrimmedCell;
 import dev.glomers.runner.report.ArchiveReport;
@@ -37,8 +38,6 @@ record ArchiveRoutes(Archive archive, ServedFiles servedFiles) {
     private static final String REFRESH_SECONDS = "3";
     /** Browsers unpack and show these. Other packed files, such as the data of nodes, are downloads. */
     private static final Pattern PACKED_TEXT = Pattern.compile(".*\\.(log|txt|edn)\\.gz");
-    /** Browsers always request it. */
-    private static final String ICON = "/favicon.ico";
 
     /** {@code <experiment>/<run-id>} */
     static final int DEPTH_OF_RUN = 2;
@@ -56,9 +55,6 @@ record ArchiveRoutes(Archive archive, ServedFiles servedFiles) {
             // Reports link to the index by its file, which may be outdated or missing.
             if (names.isEmpty() || names.equals(List.of(ArchiveReport.FILE))) {
                 return Response.page(ArchiveReport.live(archive), Response.REPORT_POLICY);
-            }
-            if (request.path().equals(ICON)) {
-                return Response.icon();
             }
             Optional<Response> rendered = ofPackedRun(names);
             if (rendered.isPresent()) {
@@ -99,7 +95,7 @@ record ArchiveRoutes(Archive archive, ServedFiles servedFiles) {
 
     private Response directory(Path directory, List<String> names, Request request) throws IOException {
         if (!request.path().endsWith("/")) {
-            return Response.moved(DirectoryPage.address(names));
+            return Response.moved(DirectoryName.encoded(names.get(names.size() - 1)) + "/");
         }
         DirectoryPage page = DirectoryPage.of(directory, names, servedFiles);
         Response response = Response.page(Assets.render("folder.jte", page), Response.POLICY_WITHOUT_SCRIPTS);

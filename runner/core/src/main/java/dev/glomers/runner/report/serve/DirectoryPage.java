@@ -19,7 +19,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * The data of {@code folder.jte}, which lists a directory.
@@ -78,8 +77,8 @@ public record DirectoryPage(List<String> names, String progress, String report, 
                 .orElse("It is still running.");
     }
 
-    /** {@code /broadcast/20261123T103000Z/} */
-    public static String address(List<String> names) {
-        return names.stream().map(name -> DirectoryName.encoded(name) + "/").collect(Collectors.joining("", "/", ""));
+    /** The relative link to the directory above this one that has this depth. The archive itself has the depth 0. */
+    public String ancestor(int depth) {
+        return "../".repeat(names.size() - depth);
     }
 }

@@ -5,7 +5,7 @@ const shellWord = text => /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replac
 
 function comparisonOf(base, run, isServed) {
   if (isServed) {
-    return [element("a", {href: `/?${new URLSearchParams({base, run})}`}, `Compare ${run} with ${base}`)];
+    return [element("a", {href: `./?${new URLSearchParams({base, run})}`}, `Compare ${run} with ${base}`)];
   }
   const archive = location.protocol === "file:" ? ["--results", decodeURIComponent(new URL(".", location).pathname)] : [];
   const command = ["glomers", "compare", base, run, ...archive, "--output", "compare.html"].map(shellWord).join(" ");

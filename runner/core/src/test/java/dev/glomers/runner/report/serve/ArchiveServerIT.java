@@ -14,6 +14,7 @@ import dev.glomers.runner.report.Reports;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.URI;
 import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -58,6 +59,41 @@ final class ArchiveServerIT {
         Path file = archive.folder().resolve(path);
         Files.createDirectories(file.resolveSibling(""));
         return file;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/", "/index.html", "/trial/", "/trial/console.txt", "/?base=a&run=b", "/nothing"})
+    void aRequestWithoutTheTokenOfThisServerIsRefused(String path) throws IOException {
+        Files.writeString(file("trial/console.txt"), "private");
+        String token = server.address().getPath().replace("/", "");
+
+        try (ArchiveServer other = new ArchiveServer(archive, 0)) {
+            for (String root : List.of("/", other.address().getPath(), "/" + token.substring(0, 31) + "/")) {
+                Asked answer = Asked.reader(server.address().resolve(root), path);
+
+                assertEquals(403, answer.status(), root);
+                assertTrue(answer.body().contains("Open the address that glomers serve has printed"), answer.body());
+                assertFalse(answer.toString().contains(token), answer::toString);
+            }
+        }
+    }
+
+    @Test
+    void redirectsAndLinksKeepTheTokenAndNoOtherSiteLearnsIt() throws IOException {
+        Files.writeString(file("trial/a:b/n0.log"), "found");
+        URI directory = server.address().resolve("trial/a:b");
+
+        URI moved = directory.resolve(read("/trial/a:b").header("Location"));
+        Asked listed = read("/trial/a:b/");
+        List<String> links = Pattern.compile("<a href=\"([^\"#]+)\"")
+                .matcher(listed.body())
+                .results()
+                .map(link -> moved.resolve(link.group(1)).getPath())
+                .toList();
+
+        String root = server.address().getPath();
+        assertEquals(List.of(root, root + "trial/", root + "trial/a:b/n0.log"), links);
+        assertEquals("no-referrer", listed.header("Referrer-Policy"));
     }
 
     @Test
@@ -175,7 +211,7 @@ final class ArchiveServerIT {
         }
 
         URLConnection answer =
-                server.address().resolve("/trial/history.edn.gz").toURL().openConnection();
+                server.address().resolve("trial/history.edn.gz").toURL().openConnection();
 
         assertEquals("text/plain; charset=utf-8", answer.getContentType());
         assertEquals("gzip", answer.getContentEncoding());

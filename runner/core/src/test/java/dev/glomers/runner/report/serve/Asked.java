@@ -15,7 +15,7 @@ import java.util.List;
  * @param body the text
  */
 public record Asked(int status, List<String> headers, String body) {
-    /** Asks as a browser does in which somebody opens a page. */
+    /** Asks as a browser does in which somebody opens a page. The path follows that of the server's address. */
     public static Asked reader(URI server, String path) throws IOException {
         return ask(server, "GET", path, "Host: localhost:" + server.getPort(), "Accept: text/html,*/*;q=0.8");
     }
@@ -23,7 +23,8 @@ public record Asked(int status, List<String> headers, String body) {
     /** In HTTP 1.0, so that the body ends with the connection. */
     static Asked ask(URI server, String method, String path, String... headers) throws IOException {
         try (Socket socket = new Socket(server.getHost(), server.getPort())) {
-            String request = method + " " + path + " HTTP/1.0\r\n" + String.join("\r\n", headers) + "\r\n\r\n";
+            String target = server.getPath() + path.substring(1);
+            String request = method + " " + target + " HTTP/1.0\r\n" + String.join("\r\n", headers) + "\r\n\r\n";
             socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
             String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             int end = answer.indexOf("\r\n\r\n");
