@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.glomers.bench.debug.gdb.Debuggers;
 import dev.glomers.bench.scenario.Scenario;
@@ -203,6 +204,39 @@ class InvestigationIT {
                 "first 0.7", "$1 = 1.5", "Cannot access memory", "second 0.9", "This is the end of the test.")) {
             assertTrue(output.contains(part), part + " is missing in\n" + output);
         }
+    }
+
+    @Test
+    @Tag("long")
+    void thePortRefusesAnotherUserAndStaysOpenForTheOwner() throws Exception {
+        assumeTrue(System.getProperty("user.name").equals("root"), "only root can act as another user");
+        DebuggedNode.assumeInstalled("setpriv");
+        DebuggedNode.assumeInstalled("gdb");
+        Path output = Files.createTempFile(directory, "gdb", ".txt");
+        String script = """
+                attach() { "$@" gdb -nx -batch -ex 'set sysroot /' -ex "target remote $0" -ex "monitor $WHO"; }
+                cd /
+                WHO=stranger attach setpriv --reuid 65534 --regid 65534 --clear-groups
+                WHO=owner attach env
+                """;
+        List<String> commands = new ArrayList<>();
+        List<Process> started = new ArrayList<>();
+        try (Investigation investigation = at("0s")) {
+            Debuggers.Monitor monitor = command -> {
+                commands.add(command);
+                return "";
+            };
+            new Debuggers(investigation, "n0", "debugged", monitor).listen(0, address -> {
+                ProcessBuilder both = new ProcessBuilder("bash", "-c", script, address)
+                        .redirectErrorStream(true)
+                        .redirectOutput(output.toFile());
+                started.add(assertDoesNotThrow(both::start));
+            });
+        } finally {
+            started.forEach(Process::destroyForcibly);
+        }
+
+        assertEquals(List.of("owner"), commands, Files.readString(output));
     }
 
     @Test

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Connects a debugger to a process of an investigation. Each method returns when that debugger has finished, and the
@@ -113,7 +114,7 @@ public final class Debuggers {
     }
 
     /**
-     * Waits for one debugger on loopback, such as that of an editor.
+     * Waits for one debugger of this user on loopback, such as that of an editor.
      *
      * @param port 0 for any free one
      * @param onListening gets the address
@@ -149,13 +150,13 @@ public final class Debuggers {
     private void serve(ServerSocketChannel listener, BooleanSupplier mayConnect)
             throws IOException, InterruptedException {
         listener.configureBlocking(false);
-        SocketChannel accepted = listener.accept();
+        SocketChannel accepted = acceptOwnUser(listener);
         while (accepted == null) {
             if (!mayConnect.getAsBoolean()) {
                 throw new DebugException("The debugger has exited before it attached.");
             }
             Thread.sleep(POLL_MILLIS);
-            accepted = listener.accept();
+            accepted = acceptOwnUser(listener);
         }
         listener.close();
         try (GdbConnection connection = new GdbConnection(accepted)) {
@@ -169,6 +170,18 @@ public final class Debuggers {
             // A debugger that exits may reset its connection, which ends the debugging as a detach does.
         }
         process.detach();
+    }
+
+    /** Returns null if nobody has connected, or another user. A Unix socket is protected by its directory. */
+    private static @Nullable SocketChannel acceptOwnUser(ServerSocketChannel listener) throws IOException {
+        SocketChannel accepted = listener.accept();
+        if (accepted != null
+                && listener.getLocalAddress() instanceof InetSocketAddress
+                && !LoopbackPeer.isTrusted(accepted)) {
+            accepted.close();
+            return null;
+        }
+        return accepted;
     }
 
     /** A debugger restores the terminal if it has the time. */

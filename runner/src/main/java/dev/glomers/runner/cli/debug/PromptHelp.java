@@ -59,7 +59,7 @@ public final class PromptHelp {
     private static final String EDITORS = """
             For C, C++, Rust or Go, type `listen n0 1234`, and attach your editor to the gdb server at 127.0.0.1:1234.
             For Delve, type `dlv n0 --headless --listen=127.0.0.1:2345`, and attach your editor to that address.
-            Other users of your machine can connect to these ports while they are open.
+            Both ports refuse the other users of your machine.
             JDWP, debugpy and the inspector of Node.js cannot attach, because their threads and sockets would change \
             the simulation. Use `stacks`, or add log lines and replay. For a Java protocol, debug its JUnit test.
             """;

@@ -7,6 +7,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -38,6 +39,7 @@ public final class OwnedDirectories {
         }
     }
 
+    private static final int ROOT = 0;
     private static final int MAX_OWNER_BYTES = 1024;
 
     /** The parents from which this JVM has removed the orphans. */
@@ -50,8 +52,8 @@ public final class OwnedDirectories {
     }
 
     /**
-     * Also removes the orphans in the parent, the first time. As far as the umask allows, others can enter the new
-     * directory: if we are root, some servers run as another user.
+     * Also removes the orphans in the parent, the first time. Other users cannot enter the new directory, unless we
+     * are root: some servers then run as another user, so the umask decides.
      */
     public static Path create(Path parent, Purpose purpose) throws IOException {
         if (!DryRun.isActive() && SWEPT.add(parent)) {
@@ -62,6 +64,9 @@ public final class OwnedDirectories {
         long number = UUID.randomUUID().getMostSignificantBits();
         Path directory =
                 Files.createDirectory(parent.resolve(purpose.prefix + String.format(Locale.ROOT, "%016x", number)));
+        if (!Files.getAttribute(directory, "unix:uid").equals(ROOT)) {
+            Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+        }
         Files.writeString(directory.resolve(OWNER), owner);
         return directory;
     }

@@ -3,14 +3,26 @@ package dev.glomers.bench.process.os;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TemporaryDirectoryTest {
+    @Test
+    void otherUsersCannotEnterThatOfAnOrdinaryUser() throws IOException {
+        try (TemporaryDirectory temporary = new TemporaryDirectory()) {
+            Path path = temporary.path();
+            assumeFalse(Files.getAttribute(path, "unix:uid").equals(0), "the nodes of root may run as other users");
+
+            assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(path)));
+        }
+    }
+
     @Test
     void keepsEmptyDirectoriesThatItDidNotCreate(@TempDir Path parent) throws IOException {
         Path neighbour = Files.createDirectory(parent.resolve("neighbour"));

@@ -139,9 +139,9 @@ final class HuntRunIT {
         return new HuntRun(seventhFails(), cells, limits, HuntPart.WHOLE, HuntManifest.SEEDS, found);
     }
 
-    /** If we are root, some servers run as another user. */
+    /** If we are root, some servers run as another user. Otherwise, no other user has a reason to enter. */
     @Test
-    void nodesOfOtherUsersCanReachTheirFiles(@TempDir Path folder) throws Exception {
+    void otherUsersCanReachTheFilesOfNodesOnlyIfWeAreRoot(@TempDir Path folder) throws Exception {
         PosixFilePermission enter = PosixFilePermission.OTHERS_EXECUTE;
         assumeTrue(
                 Files.getPosixFilePermissions(Files.createDirectory(folder.resolve("usual")))
@@ -165,7 +165,8 @@ final class HuntRunIT {
                         HuntManifest.SEEDS,
                         new Found())
                 .execute();
-        assertEquals(List.of(), closed);
+        boolean isRoot = Files.getAttribute(folder, "unix:uid").equals(0);
+        assertEquals(isRoot, closed.isEmpty(), closed::toString);
     }
 
     @Test
