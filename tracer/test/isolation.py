@@ -131,11 +131,8 @@ def check_other_programs(namespaces):
         expect(f"{flags}: the node's end", "output done", answers[-1])
         expect(f"{flags}: reports", len(servers), sum(line.startswith("outside ") for line in answers))
         expect(f"{flags}: servers reached", [], reached(servers))
-    first = f"outside loopback 127.0.0.1:{servers[0].getsockname()[1]}"
-    expect("a held attempt", [first], run("-i hold", code))
-    expect("servers reached by a held attempt", [], reached(servers))
-    run("-i client", code)
-    expect("servers reached by a client", targets_of(servers), reached(servers))
+    run("-i host", code)
+    expect("servers reached without isolation", targets_of(servers), reached(servers))
 
 
 def check_routine_probes(namespaces):
@@ -151,7 +148,7 @@ def check_routine_probes(namespaces):
 def check_quiet_sockets(namespaces):
     connect_to = "s = socket.socket(AF_INET, SOCK_DGRAM); s.connect_ex(('127.0.0.1', {})); print('done')"
     for flags in namespaces:
-        expect(f"{flags}: musl's probe", ["output done"], run(flags + " -i hold", connect_to.format(65535)))
+        expect(f"{flags}: musl's probe", ["output done"], run(flags, connect_to.format(65535)))
         expect(f"{flags}: a socket that never sends", ["output done"], run(flags, connect_to.format(8125)))
         expect(f"{flags}: one that sends later", ["output done", "outside loopback 127.0.0.1:8125"],
                sorted(run(flags, connect_to.format(8125) + "; select.select([], [], [], 0.5); os.write(s.fileno(), b'x')")))
@@ -171,8 +168,7 @@ def check_unix_sockets():
 def check_ports():
     any_port = "s = socket.socket(); s.bind(('127.0.0.1', 0)); print('bound')"
     expect("any port, where there are no namespaces", ["output bound"], run("", any_port))
-    for flags in ["", "-i client"]:
-        expect(f"{flags}: listen without bind", ["listens loopback 0.0.0.0:0", "network"], run(flags, "socket.socket().listen()"))
+    expect("listen without bind", ["listens loopback 0.0.0.0:0", "network"], run("", "socket.socket().listen()"))
 
 
 if len(sys.argv) > 1:

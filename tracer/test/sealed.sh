@@ -29,6 +29,15 @@ echo here >file && echo there >"$user/file" && echo original >"$user.file" && cp
 expect 'a working directory in /tmp' "here $work" "$(node n1 'cat "$PWD/file"; pwd -P')"
 expect 'a file of the user that only the program names' there "$(node n3 "cat $user/file")"
 expect 'a program of the user' hello "$(node n4 "$user/program hello")"
+mkdir "$user/data" && echo old >"$user/data/log" && ln -s log "$user/data/latest" && truncate -s 1G "$user/data/sparse"
+touch -d @1234 "$user/data/log"
+expect 'a copy of a directory has its links, times and holes' 'old 1234 1073741824' \
+  "$(node c1 "cat $user/data/latest; stat -c %Y $user/data/log; stat -c %s $user/data/sparse; echo c1 >>$user/data/log")"
+expect 'another node gets its own copy, which it can delete' 'old gone' "$(node c2 "cat $user/data/log; rm -r $user && echo gone")"
+expect 'a copy survives a restart, and the original stays as it was' 'old c1 old' "$(node c1 "cat $user/data/log") $(cat "$user/data/log")"
+expect 'the copy is small, and closed to other users' '700 small' "$(stat -c %a c1) $( (($(du -sk c1 | cut -f 1) < 10000)) && echo small)"
+(cd "$user/data" && seq 10000 | xargs touch)
+expect 'a large directory is read-only' 'old refused' "$(node c3 "cat $user/data/log; touch $user/new 2>/dev/null || echo refused")"
 expect 'changes to a file directly in /tmp stay private' 'original changed original' \
   "$(node n1 "cat $user.file; echo changed >$user.file; cat $user.file") $(cat "$user.file")"
 expect 'storage in /dev/shm' stored "$(node n1 "echo stored >$shm/data" -d "$shm" >/dev/null; cat "$shm/data")"

@@ -27,7 +27,6 @@ struct counters {
     uint64_t ip_socket_calls;             // This counts the calls that gave an IP socket an address or a destination.
     uint64_t busy_waits;                  // This counts how often a thread was parked, or had to pause its syscalls.
     uint64_t debugger_stops;              // This counts how often a thread has stopped for a debugger.
-    const char *shared_directory;         // A program first wrote to this unexpected directory in the host's /tmp.
 
     // The following events depend on real time. If one has happened, the run may not be reproducible.
     uint64_t slept_in_kernel;         // A thread slept in the kernel, or sent a message to another machine.

@@ -11,6 +11,7 @@
 #include "core/threads.h"
 #include "core/watchdog.h"
 #include "disk/disk.h"
+#include "isolation/no_sockets.h"
 #include "isolation/policy.h"
 #include "isolation/unix_sockets.h"
 #include "jvm/options.h"
@@ -60,6 +61,7 @@ static const char usage[] =
     "                    [-R RECORD [-M TEXT]...] [-L LIST [-K PROGRAM]] [-N] [-v] COMMAND [ARGUMENT]...\n"
     "       virtual-time -d DIRECTORY -D FILE [-E MODEL] [-t NANOS] -F 'power-failure [SEED]'\n"
     "       virtual-time -C RECORD RECORD [RECORD RECORD]...\n"
+    "       virtual-time --without-sockets COMMAND [ARGUMENT]...\n"
     "  -s  which run of the command this is: the same seed gives the same run\n"
     "  -t  when the clock begins, in nanoseconds\n"
     "  -e  what the wall clock shows at the time 0, in seconds since 1970\n"
@@ -78,7 +80,7 @@ static const char usage[] =
     "  -a  the address of the node in the network of the test: 198.18.0.1 to 198.18.255.254\n"
     "  -w  with -a: the node has a network of its own, which is connected to that of the test\n"
     "  -l  with -a: the node has a network with only loopback\n"
-    "  -i  with -a: what happens if the node tries to reach outside the test: refuse (default), hold, client or host\n"
+    "  -i  with -a: what happens if the node tries to reach outside the test: refuse (default) or host\n"
     "  -u  with -a: a file in which the nodes of a test register their Unix sockets\n"
     "  -U  UID:GID: runs the command as this user and group\n"
     "  -f  a file that the program finds as /etc/hosts\n"
@@ -253,6 +255,9 @@ static void run_command(char **command) {
 static void seal_machine(const struct options *options) {
     seal_identity(options->host_name, options->address, options->more_hosts ? pin_path(options->more_hosts) : NULL);
     if (options->machine_directory) {
+        // Otherwise, other users of the host could write to the node's /tmp.
+        mkdir(options->machine_directory, 0700);
+        if (chmod(options->machine_directory, 0700)) fail(options->machine_directory);
         keep_output_file(options->report_path);
         if (options->registry) {
             mknod(options->registry, S_IFREG | 0600, 0);
@@ -268,6 +273,7 @@ static void seal_machine(const struct options *options) {
 
 int main(int argc, char **argv) {
     if (argc > 1 && !strcmp(argv[1], "--supervise")) return start_service(argc - 1, argv + 1);
+    if (argc > 2 && !strcmp(argv[1], "--without-sockets")) execute_without_sockets(argv + 2);
     struct options options = parse_options(argc, argv);
     if (options.compares) return compare_records(options.command, (argc - optind) / 2);
     if (options.is_node) start_reaper();

@@ -104,7 +104,6 @@ static void emit_first_occurrences(void) {
     if (counters.threads && !reported.threads && emits_causes) emit_has_threads();
     if (counters.written_files && !reported.written_files) emit_writes_files();
     if (counters.ip_socket_calls && !reported.ip_socket_calls) emit_uses_sockets();
-    if (counters.shared_directory && !reported.shared_directory) emit_shared_directory(counters.shared_directory);
     reported = counters;
 }
 

@@ -29,7 +29,7 @@ enum { MAX_REPORTS = 64, MAX_QUICK_ATTEMPTS = 100 };
 static const nanos ATTEMPT_WINDOW = 100 * MILLISECOND;
 
 // README.md describes the policies. A command that is not a node of a test is UNCHECKED.
-static enum policy { REFUSE, HOLD, CLIENT, HOST, UNCHECKED } policy = UNCHECKED;
+static enum policy { REFUSE, HOST, UNCHECKED } policy = UNCHECKED;
 
 // Remembers the addresses that have been reported for one kind of use.
 struct reports {
@@ -49,14 +49,14 @@ struct verdict {
 };
 
 void set_isolation_policy(const char *name) {
-    static const char *const names[] = {"refuse", "hold", "client", "host"};
+    static const char *const names[] = {"refuse", "host"};
     for (policy = REFUSE; policy < UNCHECKED; policy++)
         if (!strcmp(name, names[policy])) return;
     errno = 0;
-    fail("-i: expected refuse, hold, client or host");
+    fail("-i: expected refuse or host");
 }
 
-static bool is_isolated(void) { return policy == REFUSE || policy == HOLD; }
+static bool is_isolated(void) { return policy == REFUSE; }
 
 // Returns whether the node would use this machine's network, although it must not.
 static bool needs_namespace(void) { return is_isolated() && !has_namespace; }
@@ -161,7 +161,7 @@ bool intercept_destination(struct thread *t) {
     report_sent_datagrams();
     struct verdict verdict = check_syscall(t);
     t->restart_deadline = 0;
-    nanos allowed_at = !verdict.is_outside || !is_isolated() ? shared->now : policy == HOLD ? NEVER : next_attempt();
+    nanos allowed_at = verdict.is_outside && is_isolated() ? next_attempt() : shared->now;
     if (allowed_at > shared->now) {
         t->yields++;
         block_thread(t, WAIT_RETRY, allowed_at);
@@ -174,7 +174,7 @@ bool intercept_destination(struct thread *t) {
 // Exits if the node may not listen in the network that it has.
 static void before_listening(const struct socket_address *a) {
     report_once(&listeners, a);
-    if (policy == CLIENT || (is_internet(a) && needs_namespace())) exit_for_network();
+    if (is_internet(a) && needs_namespace()) exit_for_network();
 }
 
 static void bind_unix_socket(struct thread *t, struct socket_address *a) {

@@ -77,7 +77,6 @@ void find_node_directories(const char *machine, char **command) {
         snprintf(directory, sizeof directory, "%.*s", (int) (strrchr(*command, '/') - *command), *command);
         add_directory(directory);
     }
-    mkdir(machine, 0777);
     machine_directory = pin_path(machine);
 }
 

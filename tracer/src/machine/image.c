@@ -7,6 +7,7 @@
 #include "base/permissions.h"
 #include "base/user_namespace.h"
 #include "disk/disk.h"
+#include "machine/copies.h"
 #include "machine/file_status.h"
 #include "machine/identity.h"
 #include "machine/mounts.h"

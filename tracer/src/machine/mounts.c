@@ -4,9 +4,9 @@
 #include "base/host_files.h"
 #include "base/log.h"
 #include "base/permissions.h"
-#include "base/proc.h"
 #include "base/run.h"
 #include "base/user_namespace.h"
+#include "machine/copies.h"
 #include "machine/file_status.h"
 #include "machine/fixed_paths.h"
 #include "shared/replaced_files.h"
@@ -21,7 +21,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mount.h>
-#include <sys/sendfile.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
@@ -33,7 +32,7 @@ static const char *const private_directories[PRIVATE_COUNT] = {"/tmp/", "/var/tm
 // Describes the private directories that survive a restart, in the same order.
 static const struct persistent_directory {
     const char *name;       // The node's machine directory holds its content under this name.
-    const char *host_view;  // The node finds the host's directory here. The links of import_host_entry lead to it.
+    const char *host_view;  // The host's directory is here, read-only. The links of import_host_entry lead to it.
 } persistent_directories[RUN] = {{"tmp", "/run/.host-tmp"}, {"var-tmp", "/run/.host-var-tmp"}};
 
 enum { MAX_GIVEN = 8 };
@@ -48,7 +47,7 @@ static struct kept_entry {
 static int kept_count;
 
 static int host_run_fd = -1;
-static bool has_mounts;
+static bool has_mounts, has_read_only_views = true;
 
 // Copies the path up to the end of its top-level entry. Returns the index of its private directory, or -1.
 static int top_level_entry(const char *path, char entry[PATH_MAX]) {
@@ -171,7 +170,6 @@ static int open_path(const char *path) { return open(path, O_PATH | O_CLOEXEC); 
 static int open_persistent(const char *directory, const char *name) {
     char path[PATH_MAX];
     snprintf(path, sizeof path, "%s/%s", directory, name);
-    mkdir(directory, 0777);
     if (mkdir(path, 0700) ? errno != EEXIST : chmod(path, 01777)) fail(path);
     return open_path(path);
 }
@@ -228,6 +226,7 @@ static void mount_directories(const char *directory) {
     for (int i = 0; i < RUN; i++) {
         if (host_fds[i] < 0) continue;
         bind_mount(host_fds[i], persistent_directories[i].host_view);
+        has_read_only_views &= try_to_make_read_only(persistent_directories[i].host_view);
         bind_mount(own_fds[i], private_directories[i]);
     }
     for (int i = 0; i < kept_count; i++)
@@ -257,28 +256,6 @@ void enter_mount_namespace(const char *directory, char **command) {
     has_mounts = true;
 }
 
-void note_written_file(int fd) {
-    char path[PATH_MAX], *entry;
-    if (!has_mounts || counters.shared_directory || !read_own_fd_link(fd, path, sizeof path)) return;
-    for (int i = 0; i < RUN; i++) {
-        if (!starts_with(path, persistent_directories[i].host_view)) continue;
-        const char *name = path + strlen(persistent_directories[i].host_view) + 1;
-        if (asprintf(&entry, "%s%.*s", private_directories[i], (int) strcspn(name, "/\n"), name) < 0) fail("asprintf");
-        counters.shared_directory = entry;
-    }
-}
-
-void copy_file(const char *from, const char *to, const struct stat *s) {
-    int source = open(from, O_RDONLY | O_CLOEXEC);
-    if (source < 0) return;
-    int copy = open(to, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, s->st_mode & 0777);
-    ssize_t length = copy;
-    while (copy >= 0 && (length = sendfile(copy, source, NULL, INT_MAX)) > 0) continue;
-    if (length < 0) fail(to);
-    close(copy);
-    close(source);
-}
-
 static int compare_names(const void *a, const void *b) { return strcmp(a, b); }
 
 // An entry is imported at most once, so that it does not come back after the node has deleted it.
@@ -304,5 +281,6 @@ void import_host_entry(const char *path) {
     if (starts_with(entry, JVM_DIRECTORY) || stat(on_host, &s) || !(S_ISREG(s.st_mode) || S_ISDIR(s.st_mode))) return;
     log_line("the node uses %s of this machine", entry);
     if (S_ISREG(s.st_mode)) copy_file(on_host, entry, &s);
+    else if (!has_read_only_views || is_small_directory(on_host)) copy_directory(on_host, entry);
     else if (symlink(on_host, entry)) fail(entry);
 }

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <stdbool.h>
-#include <sys/stat.h>
 
 // Keeps a path of the user visible if it lies in one of those directories, together with everything else in the same
 // top-level entry. Call it before enter_mount_namespace. A path that does not exist is ignored.
@@ -22,19 +21,13 @@ void mount_given_directories(void);
 // Makes a mount and all mounts below it read-only. Returns false, with errno set, if that fails.
 bool try_to_make_read_only(const char *target);
 
-// Copies a regular file with this status to a new path. Does nothing if the file cannot be read.
-void copy_file(const char *from, const char *to, const struct stat *s);
-
 // Mounts subdirectories of `directory` as /tmp and /var/tmp, and empty file systems as /run and /dev/shm. The working
 // directory and the paths in the command and in the environment stay visible. If this machine forbids the mounts, it
 // says so on stderr, and the node shares the host's directories; after give_directory, the tracer exits instead. The
 // tracer must have only one thread.
 void enter_mount_namespace(const char *directory, char **command);
 
-// Is called before a program uses a path. If its top-level entry in /tmp exists only on the host, a file is copied and
-// a directory is linked, so that programs find the user's files. A directory of the host's /run is created empty.
+// Is called before a program uses a path. If its top-level entry in /tmp exists only on the host, the node gets a copy,
+// so that programs find the user's files but share nothing. A large directory is linked read-only instead. A directory
+// of the host's /run is created empty.
 void import_host_entry(const char *path);
-
-// Is called with the tracer's descriptor of each file that a program has opened for writing. Notes the first
-// of those linked directories in which that happens.
-void note_written_file(int fd);

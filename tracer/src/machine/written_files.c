@@ -3,7 +3,6 @@
 
 #include "core/resume.h"
 #include "machine/file_status.h"
-#include "machine/mounts.h"
 #include "machine/shared_files.h"
 
 #include <fcntl.h>
@@ -68,9 +67,7 @@ bool open_watched_file(struct thread *t, int path_index, const char *name) {
     long fd = inject_syscall(t, syscall_number(t), args);
     if (fd >= 0) {
         snprintf(link, sizeof link, "/proc/%d/fd/%ld", t->tid, fd);
-        int own = open(link, O_PATH | O_CLOEXEC);
-        note_written_file(own);
-        watch(own);
+        watch(open(link, O_PATH | O_CLOEXEC));
         if (is_new) record_parent(path);
     }
     return_from_syscall(t, fd);

@@ -228,8 +228,6 @@ void emit_uses_sockets(void) { puts("sockets"); }
 
 void emit_writes_files(void) { puts("writes"); }
 
-void emit_shared_directory(const char *path) { printf("shares %s\n", path); }
-
 void emit_acted(nanos until) { printf("acted %lu\n", until); }
 
 void emit_awaits(bool awaits) { printf("awaits %d\n", awaits); }

@@ -139,9 +139,6 @@ void emit_uses_sockets(void);
 // Reports that the node has opened a file for writing for the first time.
 void emit_writes_files(void);
 
-// Reports that the node writes to this directory in the host's /tmp, which all nodes and later runs share.
-void emit_shared_directory(const char *path);
-
 // Reports that a node with shared volumes has run until this time, and may have done what other nodes wait for.
 void emit_acted(nanos until);
 

@@ -3,6 +3,7 @@ package dev.glomers.bench;
 import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
@@ -73,12 +74,11 @@ class IsolationIT {
     }
 
     @Test
-    void aNodeThatCrashesBeforeItsOwnServerListensIsNotTakenForAClient() throws IOException {
+    void aNodeThatCrashesBeforeItsOwnServerListensIsToldToWaitForIt() throws IOException {
         try (OutsideDatabase database = database("tcp")) {
             BenchRun run = run(CLIENT, "", "hasty " + database.location());
             assertEquals(List.of(), database.requests());
-            assertSays(run, database.location() + " before the test's own server listened there");
-            assertFalse(run.console().contains("network: host"), run::toString);
+            assertSays(run, "check that it has started, and wait for it");
         }
     }
 
@@ -118,16 +118,18 @@ class IsolationIT {
 
     @ParameterizedTest
     @CsvSource({"tcp, crashing", "tcp, polling", "unix, crashing"})
-    void aClientOfAnOutsideDatabaseLeavesIsolationWithOneWarning(String transport, String behaviour)
+    void aClientReachesAnOutsideDatabaseOnlyWithTheOptionThatItsErrorNames(String transport, String behaviour)
             throws IOException {
         try (OutsideDatabase database = database(transport)) {
-            BenchRun run = run(CLIENT, "", behaviour + " " + database.location());
-            assertEquals(Bench.VALID, run.exitCode(), run::toString);
+            BenchRun refused = run(CLIENT, "", behaviour + " " + database.location());
+            assertEquals(List.of(), database.requests());
+            assertNotEquals(Bench.VALID, refused.exitCode(), refused::toString);
+            assertSays(refused, database.location() + ", which failed because the test is isolated");
+            assertSays(refused, "set network: host");
+
+            BenchRun allowed = run(CLIENT, "--network host", behaviour + " " + database.location());
+            assertEquals(Bench.VALID, allowed.exitCode(), allowed::toString);
             assertEquals(List.of("SET"), database.requests());
-            assertEquals(1, run.warnings().size(), run::toString);
-            String warning = run.warnings().get(0);
-            assertTrue(warning.startsWith("This test left isolation"), warning);
-            assertTrue(warning.contains(database.location()) && warning.contains("network: isolated"), warning);
         }
     }
 
@@ -141,11 +143,15 @@ class IsolationIT {
     }
 
     @Test
-    void aClientThatBeginsToListenReturnsToIsolation() throws IOException {
+    void aTestThatFallsBackToTheRealClockStillReachesNothing() throws IOException {
         try (OutsideDatabase database = database("tcp")) {
-            BenchRun run = run(CLIENT, "", "then-listening " + database.location());
-            assertEquals(List.of("SET"), database.requests());
-            assertSays(run, "so the test ran again in isolation");
+            BenchRun run = run(CLIENT, "--clock auto --compute-limit 1", "late " + database.location());
+            assertSays(run, "real clock, seed");
+            assertEquals(List.of(), database.requests());
+            assertSays(run, "PermissionError");
+            assertSays(run, "if they need sockets, set network: host");
+            // A replay reads this plan.
+            assertTrue(run.text("plan.json").matches("(?s).*\"network\" ?: \"isolated\".*"), run.text("plan.json"));
         }
     }
 
@@ -171,34 +177,62 @@ class IsolationIT {
     }
 
     @Test
-    void isolationOnTheRealClockIsRefused() {
-        assertSays(run(CLIENT, "--clock real --network isolated", "crashing 1"), "needs virtual time");
+    void onTheRealClockIsolatedNodesRunButReachNothing() throws IOException {
+        try (OutsideDatabase database = database("unix")) {
+            String flags = "--clock real --network isolated";
+            assertSays(run(CLIENT, flags, "crashing " + database.location()), "set network: host");
+            assertEquals(List.of(), database.requests());
+            assertEquals(Bench.VALID, run(CLIENT, flags, "idle 1").exitCode());
+        }
     }
 
     @ParameterizedTest
     @CsvSource({
-        "outside-client, crashing, 1, Everything looks good",
-        "node-reaches-this-machine, tcp, 0, 'To run the test without isolation, set network: host'"
+        "outside-client, crashing, 'which failed because the test is isolated'",
+        "outside-client, idle, Everything looks good",
+        "node-reaches-this-machine, tcp, 'To run the test without isolation, set network: host'"
     })
     @Tag("long")
-    void whereNamespacesAreForbiddenOnlyClientsRun(String node, String behaviour, int requests, String text)
+    void whereNamespacesAreForbiddenOrdinaryNodesRunAndNoneReachesOutside(String node, String behaviour, String text)
             throws IOException, InterruptedException {
         try (OutsideDatabase database = database("tcp")) {
             // A user without an id in its namespace may not create another one.
-            List<String> command = new ArrayList<>(List.of("unshare", "--user"));
-            command.add(Path.of("bin/bench").toAbsolutePath().toString());
-            command.addAll(List.of("test", "-w", "echo", "--node-count", "1", "--time-limit", "1", "--bin"));
-            command.addAll(List.of(node(node).toString(), "--", behaviour, database.location()));
-            Process bench = new ProcessBuilder(command)
-                    .directory(directory.toFile())
-                    .redirectErrorStream(true)
-                    .start();
-            String console = new String(bench.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            bench.waitFor();
+            String console = consoleBehind(List.of("unshare", "--user"), node, behaviour, database);
             assumeFalse(console.startsWith("unshare:"), console);
             assertTrue(console.contains(text), console);
-            assertEquals(requests, database.requests().size(), console);
+            assertEquals(List.of(), database.requests(), console);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"crashing, 'if they need sockets, set network: host'", "idle, Everything looks good"})
+    @Tag("long")
+    void wherePtraceIsForbiddenOrdinaryNodesRunAndNoneReachesOutside(String behaviour, String text)
+            throws IOException, InterruptedException {
+        needs(Need.program("strace"));
+        try (OutsideDatabase database = database("tcp")) {
+            // A process can have only one tracer.
+            List<String> strace = List.of("strace", "-f", "--seccomp-bpf", "-e", "trace=ptrace", "-o", "/dev/null");
+            String console = consoleBehind(strace, CLIENT, behaviour, database);
+            assertTrue(console.contains("real clock, seed") && console.contains(text), console);
+            assertEquals(List.of(), database.requests(), console);
+        }
+    }
+
+    /** Runs the bench in a process of its own, behind a command that restricts it. */
+    private String consoleBehind(List<String> prefix, String node, String behaviour, OutsideDatabase database)
+            throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(prefix);
+        command.add(Path.of("bin/bench").toAbsolutePath().toString());
+        command.addAll(List.of("test", "-w", "echo", "--node-count", "1", "--time-limit", "1", "--bin"));
+        command.addAll(List.of(node(node).toString(), "--", behaviour, database.location()));
+        Process bench = new ProcessBuilder(command)
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String console = new String(bench.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        bench.waitFor();
+        return console;
     }
 
     @ParameterizedTest
@@ -208,7 +242,7 @@ class IsolationIT {
         try (OutsideDatabase database = database("tcp")) {
             BenchRun run = run(CLIENT, "--compute-limit 2 --network " + network, "busy " + database.location());
             assertSays(run, "raise compute-limit");
-            // With network: isolated, the real clock is refused, so it is no advice.
+            // With network: isolated, the node could not listen on the real clock, so that is no advice.
             assertEquals(network.equals("auto"), run.console().contains("use --clock real"), run::toString);
             assertFalse(run.console().contains("real clock, seed"), run::toString);
         }

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -75,7 +76,7 @@ class OwnMachineIT {
     @Test
     void aNodeThatListensIsStartedOnlyOnce() throws IOException {
         Path starts = Files.createFile(directory.resolve("starts"));
-        valid(directory, "--node-count 1 -- count_start:" + starts);
+        valid(directory, "--node-count 1 -- count_start=" + starts);
         assertEquals(List.of("started"), Files.readAllLines(starts));
     }
 
@@ -93,14 +94,18 @@ class OwnMachineIT {
     }
 
     @Test
-    void aDirectoryThatANodeFindsInTmpIsReadSilentlyAndWrittenWithAWarning() throws IOException {
+    void aDirectoryThatANodeFindsInTmpIsCopiedForIt() throws IOException {
         assumeTrue(directory.startsWith("/tmp"));
         Files.writeString(directory.resolve("input"), "of the user");
         String backwards = new StringBuilder(directory.toString()).reverse().toString();
         BenchRun run = valid(directory, "--node-count 2 -- read_and_write:" + backwards);
         assertEquals(List.of("of the user"), log(run, "n0"));
-        assertEquals(1, run.warnings().size(), run::toString);
-        assertTrue(run.warnings().get(0).contains("n1 writes to /tmp/" + directory.getName(1)), run::toString);
+        assertEquals(List.of(), run.warnings());
+        try (Stream<Path> files = Files.list(directory)) {
+            assertEquals(
+                    List.of(directory.resolve("input"), directory.resolve("store")),
+                    files.sorted().toList());
+        }
     }
 
     @Test

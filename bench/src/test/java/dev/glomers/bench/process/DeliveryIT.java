@@ -169,7 +169,7 @@ class DeliveryIT {
                                 log.add(new String(Json.encode(message), UTF_8));
                                 relay(node, message.body().path("then"));
                             }));
-                case PROCESS -> NodeProcess.program(command, storage, (RealTimeEventLoop) loop);
+                case PROCESS -> NodeProcess.program(List.of(), command, storage, (RealTimeEventLoop) loop);
                 case TRACED, TRACED_EARLY ->
                     new TracedProgram(
                             command,

@@ -6,6 +6,7 @@ import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.process.os.UserAccount;
+import dev.glomers.bench.process.tracer.SocketFilter;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.support.NodeHost;
 import java.util.List;
@@ -48,9 +49,11 @@ final class MachineRules {
                     plan.value(TestOption.SYNC_DELAY),
                     "needs nodes that are processes in virtual time: only these have a simulated disk");
         }
-        if (plan.lacksRequiredIsolation()) {
+        if (plan.lacksRequiredIsolation() && !SocketFilter.isAvailable()) {
             throw InvalidTestException.ofFlag(
-                    "--network", "isolated", "needs virtual time: on the real clock, nodes use this machine's network");
+                    "--network",
+                    "isolated",
+                    "needs the tracer: without it, nodes use this machine's network. Run glomers doctor");
         }
         for (Role role : plan.nodeRoles()) {
             // The user of an image is not one of this machine.

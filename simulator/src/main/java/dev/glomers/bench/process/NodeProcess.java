@@ -60,12 +60,15 @@ public final class NodeProcess implements RunningNode {
 
     private volatile boolean readsStdin = true;
 
-    private NodeProcess(NodeCommand command, Path storage, RealTimeEventLoop loop, NodeLife life) throws IOException {
+    private NodeProcess(List<String> prefix, NodeCommand command, Path storage, RealTimeEventLoop loop, NodeLife life)
+            throws IOException {
         this.report = new ProcessReport(command);
         this.loop = loop;
         this.life = life;
         Files.createDirectories(storage);
-        this.family = ProcessFamily.start(command.process(command.words(storage.toAbsolutePath()), storage));
+        List<String> words = new ArrayList<>(prefix);
+        words.addAll(command.words(storage.toAbsolutePath()));
+        this.family = ProcessFamily.start(command.process(words, storage));
         this.process = family.root();
         this.stdout = new LineSplitter(process.getInputStream(), NodeLine.MAX_BYTES);
     }
@@ -73,10 +76,13 @@ public final class NodeProcess implements RunningNode {
     /**
      * Starts a process for each life. All find the directory for their storage in the environment variable
      * {@code GLOMERS_STORAGE}.
+     *
+     * @param prefix a command that executes the node's command in its own process; may be empty
      */
-    public static TestNode.Program program(NodeCommand command, Path storage, RealTimeEventLoop loop) {
+    public static TestNode.Program program(
+            List<String> prefix, NodeCommand command, Path storage, RealTimeEventLoop loop) {
         return life -> {
-            NodeProcess node = new NodeProcess(command, storage, loop, life);
+            NodeProcess node = new NodeProcess(prefix, command, storage, loop, life);
             node.startThread("stdin", node::writeStdin);
             Thread stdout = node.startThread("stdout", node::readStdout);
             Thread stderr = node.startThread("stderr", node::readStderr);

@@ -51,7 +51,7 @@ public final class EndlessNodes extends RuntimeException {
     Warning whyReal(SessionRecorder recorder) throws IOException {
         String cause = advice.cause() + ", so this test ran on the real clock, and another run may differ";
         return new Warning(
-                Warning.Kind.REAL_CLOCK, "", withPlace(recorder, cause, advice.fix(), IsolationWarnings.REAL_CLOCK));
+                Warning.Kind.REAL_CLOCK, "", withPlace(recorder, cause, advice.fix(), IsolationWarnings.onRealClock()));
     }
 
     /** Why the test ended, if it needs virtual time. */

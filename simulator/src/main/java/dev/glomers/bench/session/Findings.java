@@ -419,6 +419,9 @@ final class Findings {
                 .exposure(nodes.sockets())
                 .ifPresent(advice -> all.add(advice.withEvidence(Sentences.more(advice.evidence(), call))));
         all.addAll(isolation.refusals(nodes.sockets(), hasFailed, plan.network() == NetworkMode.ISOLATED));
+        if (hasFailed && nodes.forbidsSockets()) {
+            all.add(IsolationWarnings.withoutSockets());
+        }
         return all;
     }
 

@@ -2,6 +2,7 @@ package dev.glomers.bench.session;
 
 import dev.glomers.bench.process.tracer.NamespaceSupport;
 import dev.glomers.bench.process.tracer.NetworkAccess.Namespace;
+import dev.glomers.bench.process.tracer.SocketFilter;
 import dev.glomers.bench.process.tracer.SocketUse;
 import dev.glomers.bench.process.tracer.SocketUse.Endpoint;
 import dev.glomers.bench.process.tracer.SocketUse.Kind;
@@ -15,28 +16,17 @@ import java.util.Optional;
  * happened.
  */
 public final class IsolationWarnings {
-    public static final String REAL_CLOCK =
-            "On the real clock, nodes are not isolated from this machine's network; network: isolated forbids that.";
-
     private static final int MAX_NAMED = 3;
     private static final String HOST = "network: host (--network host)";
     private static final String REAL_TIME = "The test runs in real time, so another run with the same seed may differ.";
 
     private IsolationWarnings() {}
 
-    static Sentences left(List<Endpoint> wanted) {
-        return new Sentences(
-                "This test left isolation and uses this machine's network, because " + triedToReach("node", wanted)
-                        + " and nothing in the test listens",
-                "set " + HOST + " if that is intended, or network: isolated to forbid it",
-                REAL_TIME);
-    }
-
-    static Sentences returned(List<Endpoint> wanted) {
-        return new Sentences(
-                "This test left isolation for one attempt, because " + triedToReach("node", wanted)
-                        + ". A node then began to act as a server, so the test ran again in isolation",
-                "set " + HOST + " if the nodes need both, or network: isolated to forbid that attempt");
+    /** What the nodes can reach in a test that runs on the real clock although the user has not asked for that. */
+    public static String onRealClock() {
+        return SocketFilter.isAvailable()
+                ? "On the real clock, nodes cannot open sockets, unless you set network: host."
+                : "On the real clock, nodes are not isolated from this machine's network; network: isolated forbids that.";
     }
 
     static Sentences onHost(List<Endpoint> reached) {
@@ -60,15 +50,16 @@ public final class IsolationWarnings {
         return Sentences.withHint(
                 triedToReach("Node", refused) + ", which failed because the test is isolated",
                 canUseHost
-                        ? "if the nodes need a program outside the test, set " + HOST
+                        ? "if a node starts that server itself, check that it has started, and wait for it. If the nodes need a program outside the test, set "
+                                + HOST
                         : "start that program in a node, or mock it. Nodes that use the simulated network reach only"
                                 + " Unix sockets of this machine, and only with " + HOST);
     }
 
-    static Sentences connectedEarly(List<Endpoint> destinations) {
-        return new Sentences(
-                triedToReach("Node", destinations) + " before the test's own server listened there",
-                "retry the connection until the server is ready");
+    static Sentences withoutSockets() {
+        return Sentences.withHint(
+                "The nodes could not open sockets, because this test is isolated and ran on the real clock",
+                "if they need sockets, set " + HOST);
     }
 
     static Sentences failedLookup(String node) {

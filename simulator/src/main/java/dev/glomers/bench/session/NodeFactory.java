@@ -20,6 +20,7 @@ import dev.glomers.bench.process.tracer.JvmStarts;
 import dev.glomers.bench.process.tracer.Monitoring;
 import dev.glomers.bench.process.tracer.NetworkAccess;
 import dev.glomers.bench.process.tracer.NodeCpu;
+import dev.glomers.bench.process.tracer.SocketFilter;
 import dev.glomers.bench.process.tracer.SocketUse;
 import dev.glomers.bench.process.tracer.TracedDisk;
 import dev.glomers.bench.process.tracer.TracedProgram;
@@ -65,6 +66,7 @@ final class NodeFactory implements AutoCloseable {
     private final Schedule schedule;
     private final Set<Fault> faults;
     private final NetworkAccess access;
+    private List<String> realClockPrefix = List.of();
     private final Hosts hosts;
     private final SocketUse sockets = new SocketUse();
     private final NodeCpu cpu = new NodeCpu();
@@ -88,10 +90,19 @@ final class NodeFactory implements AutoCloseable {
         this.jvms = new JvmStarts(plan.settings().environment().hasPlainRuntimes());
     }
 
+    /** Keeps processes on the wall clock from opening sockets, so that they reach nothing outside the test. */
+    void forbidSockets() {
+        realClockPrefix = SocketFilter.prefix();
+    }
+
+    boolean forbidsSockets() {
+        return !realClockPrefix.isEmpty();
+    }
+
     /** Fails if the plan names a role that it lacks, or needs the tracer for a node that does not run under it. */
     void checkPlan() throws NodeFailure {
-        if (plan.lacksRequiredIsolation()) {
-            throw new NodeFailure("", "With network: isolated, a test needs virtual time: see docs/concepts.md.");
+        if (plan.lacksRequiredIsolation() && !SocketFilter.isAvailable()) {
+            throw new NodeFailure("", "With network: isolated, a test needs the tracer: run glomers doctor.");
         }
         List<String> roles = plan.nodeRoles().stream().map(Role::name).toList();
         for (String named : plan.faults().scopes().roles()) {
@@ -209,7 +220,7 @@ final class NodeFactory implements AutoCloseable {
                     temporary.createWhileUsed(storage).resolveSibling(""), FileTime.from(plan.date()));
         }
         TestNode.Program process = loop instanceof RealTimeEventLoop realTime
-                ? NodeProcess.program(command, storage, realTime)
+                ? NodeProcess.program(realClockPrefix, command, storage, realTime)
                 : traced(
                         role,
                         command,

@@ -2,6 +2,7 @@ package dev.glomers.bench.session;
 
 import dev.glomers.bench.check.MemoryErrors;
 import dev.glomers.bench.plan.NetworkMode;
+import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.process.RealTimeEventLoop;
@@ -10,6 +11,7 @@ import dev.glomers.bench.process.os.OneCore;
 import dev.glomers.bench.process.races.Preemptions;
 import dev.glomers.bench.process.tracer.JvmStarts.ArchiveWanted;
 import dev.glomers.bench.process.tracer.NetworkNeeded;
+import dev.glomers.bench.process.tracer.SocketFilter;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.result.AssertionCoverage;
 import dev.glomers.bench.result.TestResult;
@@ -97,7 +99,7 @@ public final class Session {
     private Session(TestPlan given, Optional<Scenario> scenario, Attempt attempt, List<SessionObserver> observers)
             throws IOException {
         this.givenPlan = given;
-        this.plan = attempt.hasLeftVirtualTime() ? given.onRealClock() : given;
+        this.plan = attempt.hasLeftVirtualTime() ? afterLeavingVirtualTime(given) : given;
         this.attempt = attempt;
         this.setup = new SessionSetup(plan, attempt.isolation());
         for (SessionObserver observer : observers) {
@@ -117,6 +119,9 @@ public final class Session {
         this.workload = plan.workload().create(plan.forWorkload(new Seed(plan.seed()).fork("workload")));
         this.isolation = plan.hasServers() ? setup.isolation.ofServers() : setup.isolation;
         this.nodes = new NodeFactory(plan, loop, schedule, isolation.access());
+        if (isIsolatedOnRealClock()) {
+            nodes.forbidSockets();
+        }
         setup.usedFiles.ifPresent(nodes::listUsedFilesIn);
         this.findings = new Findings(setup, schedule, workload, isolation, nodes, recorder, warnings, recentLogs);
     }
@@ -130,11 +135,29 @@ public final class Session {
         return loop.nowNanos() - schedule.originNanos();
     }
 
+    /** The plan states its isolation, so that a replay keeps it. */
+    private static TestPlan afterLeavingVirtualTime(TestPlan given) {
+        TestPlan real = given.onRealClock();
+        return real.network() == NetworkMode.AUTO ? real.with(TestOption.NETWORK, "isolated") : real;
+    }
+
+    /** With {@code auto}, only a user who prefers the real clock to virtual time gives up isolation. */
+    private boolean isIsolatedOnRealClock() {
+        if (plan.clock() == Clock.VIRTUAL || !plan.hasProcesses()) {
+            return false;
+        }
+        boolean isWanted = switch (plan.network()) {
+            case AUTO -> TracerProgram.ourProblem().isPresent();
+            case ISOLATED -> true;
+            case HOST -> false;
+        };
+        return isWanted && SocketFilter.isAvailable();
+    }
+
     private Next runAttempt() throws IOException, InterruptedException {
         if (plan.clock() == Clock.REAL && TracerProgram.ourProblem().isPresent()) {
-            printOnce("Virtual time is not possible here. " + IsolationWarnings.REAL_CLOCK);
+            printOnce("Virtual time is not possible here. " + IsolationWarnings.onRealClock());
         }
-        isolation.departure().map(Sentences::text).ifPresent(this::printOnce);
         try (recorder) {
             Optional<Attempt> again = runOrRetry();
             return again.isPresent() ? again.get() : new Next.Result(findings.judge());
@@ -197,17 +220,14 @@ public final class Session {
     private Optional<Attempt> runOrRetry() throws NodeFailure, IOException, InterruptedException {
         try {
             runPlan();
-            return withOtherIsolation().or(this::backInVirtualTime);
+            return backInVirtualTime();
         } catch (NetworkNeeded e) {
             return Optional.of(attempt.with(isolation.afterRequest(nodes.sockets())));
         } catch (ArchiveWanted e) {
             new JvmArchives(plan, isolation.access()).noteWanted();
             return Optional.of(attempt);
         } catch (EndlessNodes endless) {
-            return Optional.of(withOtherIsolation().orElseGet(() -> onRealClock(endless)));
-        } catch (NodeFailure failure) {
-            // The failure only counts if the isolation cannot have caused it.
-            return Optional.of(withOtherIsolation().orElseThrow(() -> failure));
+            return Optional.of(onRealClock(endless));
         }
     }
 
@@ -227,16 +247,6 @@ public final class Session {
         return isStillEndless
                 ? Optional.of(new Attempt(false, Isolation.of(givenPlan), attempt.endless()))
                 : Optional.empty();
-    }
-
-    /** Empty if the nodes' use of sockets fits the isolation of this attempt. */
-    private Optional<Attempt> withOtherIsolation() throws InterruptedException {
-        Optional<Isolation> other = isolation.afterEnd(nodes.sockets());
-        if (other.isPresent() && Thread.interrupted()) {
-            // The nodes may have been ended before they could listen.
-            throw new InterruptedException();
-        }
-        return other.map(attempt::with);
     }
 
     /** Starts the nodes, runs the workload against them, and stops them. */

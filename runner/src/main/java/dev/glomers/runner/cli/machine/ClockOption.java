@@ -75,8 +75,9 @@ public final class ClockOption {
         if (problem.isPresent() && clock == Clock.virtual) {
             throw UserError.ofMachine("--clock virtual: " + problem.get() + "\n    use --clock real, or auto");
         }
-        String loss =
-                engine instanceof EmbeddedEngine ? ". There, nodes are not isolated from this machine's network" : "";
+        String loss = engine instanceof EmbeddedEngine
+                ? ". There, nodes can open sockets only with network: host. If the tracer is missing, they are not isolated at all"
+                : "";
         return problem.isPresent() ? new Choice(RunClock.REAL, problem.get() + loss) : new Choice(RunClock.VIRTUAL, "");
     }
 

@@ -12,7 +12,6 @@ import dev.glomers.bench.session.output.TestProgress;
 import dev.glomers.bench.support.store.Store;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.Validity;
-import dev.glomers.checkers.text.Sentences;
 import dev.glomers.checkers.text.Warning;
 import dev.glomers.runner.cli.common.BarLine;
 import dev.glomers.runner.cli.common.Terminal;
@@ -52,11 +51,6 @@ final class TestSummary implements TestProgress {
     @Override
     public void started(PreparedTest request) {
         isLive = request.plan().clock() == TestPlan.Clock.REAL;
-    }
-
-    @Override
-    public void isolationChanged(Sentences warning) {
-        warnOnce("", warning.text());
     }
 
     @Override

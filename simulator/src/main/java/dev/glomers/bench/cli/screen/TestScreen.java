@@ -109,13 +109,8 @@ public final class TestScreen implements TestProgress {
                 + Plural.of(plan.nodes().size(), "node") + ", "
                 + plan.clock().name().toLowerCase(Locale.ROOT) + " clock, seed " + plan.seed());
         if (request.isClockAutomatic() && plan.clock() == Clock.REAL && plan.network() == NetworkMode.AUTO) {
-            out.println(IsolationWarnings.REAL_CLOCK);
+            out.println(IsolationWarnings.onRealClock());
         }
-    }
-
-    @Override
-    public void isolationChanged(Sentences warning) {
-        printWarning(warning.text());
     }
 
     @Override

@@ -35,17 +35,13 @@ public record NetworkAccess(Namespace namespace, Policy policy) {
     public enum Policy {
         /** The attempt fails. */
         REFUSE,
-        /** The thread that makes the attempt blocks forever. */
-        HOLD,
-        /** The attempt is allowed, but the node is stopped before it listens. */
-        CLIENT,
         /** Everything is allowed. */
         HOST
     }
 
     /** Whether the node may connect to the Unix sockets of this machine, most of which are in /tmp and /run. */
     boolean allowsHostSockets() {
-        return policy == Policy.CLIENT || policy == Policy.HOST;
+        return policy == Policy.HOST;
     }
 
     List<String> tracerFlags() {

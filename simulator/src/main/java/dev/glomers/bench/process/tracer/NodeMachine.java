@@ -41,7 +41,7 @@ final class NodeMachine {
         this.temporary = temporary;
     }
 
-    /** Writes the test's part of {@code /etc/hosts}. Only nodes that may leave isolation get this machine's lines. */
+    /** Writes the test's part of {@code /etc/hosts}. Only nodes that are not isolated get this machine's lines. */
     static void writeHosts(TemporaryDirectory temporary, String hosts, NetworkAccess network) throws IOException {
         boolean addsOthers = network.policy() != Policy.REFUSE && Files.isReadable(HOSTS_OF_THIS_MACHINE);
         String others = addsOthers ? Files.readString(HOSTS_OF_THIS_MACHINE, ISO_8859_1) : "";

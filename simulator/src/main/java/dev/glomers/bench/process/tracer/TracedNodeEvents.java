@@ -84,14 +84,6 @@ final class TracedNodeEvents {
             program.observers().threads().accept(ofThreads.report());
         } else if (event instanceof TracerEvent.WritesFiles) {
             writesFiles = true;
-        } else if (event instanceof TracerEvent.SharesDirectory shared) {
-            life.warn(
-                    new Sentences(
-                            "writes to " + shared.path()
-                                    + ", which already exists on this machine, so all nodes and later"
-                                    + " tests share that directory",
-                            "delete " + shared.path() + " if an earlier run has left it, or keep the node's files in"
-                                    + " GLOMERS_STORAGE. To share it on purpose, name it in the node's command or environment"));
         } else if (event instanceof TracerEvent.Cause next) {
             cause = Optional.of(next);
         } else if (event instanceof TracerEvent.Nondeterminism reason) {

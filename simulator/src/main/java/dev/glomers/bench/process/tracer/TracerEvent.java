@@ -65,9 +65,6 @@ sealed interface TracerEvent {
     /** The node has opened a file for writing for the first time. */
     record WritesFiles() implements TracerEvent {}
 
-    /** The node writes to a directory that it has found in this machine's {@code /tmp}. */
-    record SharesDirectory(String path) implements TracerEvent {}
-
     /** A node with shared volumes has run until this time, and may have done what other nodes wait for. */
     record Acted(long untilNanos) implements TracerEvent {}
 

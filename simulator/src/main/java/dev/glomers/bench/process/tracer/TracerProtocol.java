@@ -142,7 +142,6 @@ final class TracerProtocol {
                 new TracerEvent.OfThreads(RaceProtocol.parse(word, text));
             case "stopped", "released", "unwatched", "guest-output", "guest-reads", "guest-ended" ->
                 new TracerEvent.OfDebugger(DebugProtocol.parse(word, text));
-            case "shares" -> new TracerEvent.SharesDirectory(text);
             case "acted" -> new TracerEvent.Acted(Long.parseLong(text));
             case "awaits" -> new TracerEvent.Awaits(text.equals("1"));
             case "writes" -> new TracerEvent.WritesFiles();

@@ -39,7 +39,7 @@ final class StoreWriter implements SessionObserver, AutoCloseable {
     private final Path workingDirectory;
     private final String storeName;
     private final StoreDetail detail;
-    private final TestProgress shown;
+    private final TestProgress progress;
     private final Thread thread = Thread.currentThread();
     private final List<Warning> fullLogs = new CopyOnWriteArrayList<>();
     private volatile PreparedTest request;
@@ -47,18 +47,17 @@ final class StoreWriter implements SessionObserver, AutoCloseable {
     private volatile Optional<History> history = Optional.empty();
     private volatile boolean hasTimeBegun;
     private Optional<Store> store = Optional.empty();
-    private Optional<Sentences> departure = Optional.empty();
-    private TestProgress progress = TestProgress.NONE;
 
     private record Attempt(Session session, Store store, StoreLogs logs, TestAnalysis analysis) {}
 
-    StoreWriter(PreparedTest given, Path workingDirectory, String storeName, StoreDetail detail, TestProgress shown) {
+    StoreWriter(
+            PreparedTest given, Path workingDirectory, String storeName, StoreDetail detail, TestProgress progress) {
         this.given = given;
         this.request = given;
         this.workingDirectory = workingDirectory;
         this.storeName = storeName;
         this.detail = detail;
-        this.shown = shown;
+        this.progress = progress;
     }
 
     private Attempt attempt() {
@@ -75,13 +74,12 @@ final class StoreWriter implements SessionObserver, AutoCloseable {
         hasTimeBegun = false;
         fullLogs.clear();
         store.ifPresent(earlier -> TemporaryDirectory.delete(earlier.directory()));
-        request = setup.plan().clock() == given.plan().clock() ? given : given.onRealClock();
+        request = setup.plan().clock() == given.plan().clock()
+                ? given
+                : given.onRealClock().withPlan(setup.plan());
         if (isNewClock) {
-            shown.started(request);
+            progress.started(request);
         }
-        departure = setup.isolation().departure();
-        departure.ifPresent(shown::isolationChanged);
-        progress = setup.isolation().isProbe() ? TestProgress.NONE : shown;
         store = Optional.of(
                 Store.create(workingDirectory, request.plan().workload().name(), storeName));
         setup.keepFilesIn(store.get(), request.recordsSyscalls());
@@ -110,8 +108,6 @@ final class StoreWriter implements SessionObserver, AutoCloseable {
         StoreDetail drawn =
                 request.plan().clock() == Clock.REAL && detail == StoreDetail.FOR_HUNT ? StoreDetail.ALL : detail;
         attempt = new Attempt(session, directory, logs, new TestAnalysis(request, session, directory, drawn, logs));
-        // This is written first, so that the store has the warning even if the test is killed.
-        departure.ifPresent(advice -> logs.keep(new Warning(Warning.Kind.OTHER, "", advice)));
         logs.info("Running test:\n" + TestDescription.of(request.plan(), request.scenario()));
     }
 

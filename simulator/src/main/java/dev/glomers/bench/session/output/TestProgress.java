@@ -3,7 +3,6 @@ package dev.glomers.bench.session.output;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.result.AssertionCoverage;
 import dev.glomers.bench.support.store.Store;
-import dev.glomers.checkers.text.Sentences;
 import dev.glomers.checkers.text.Warning;
 import java.nio.file.Path;
 
@@ -13,9 +12,6 @@ public interface TestProgress {
 
     /** The test begins. It begins a second time, on the wall clock, if it does not end in virtual time. */
     default void started(PreparedTest request) {}
-
-    /** The nodes can reach programs outside the test in the next attempt. */
-    default void isolationChanged(Sentences warning) {}
 
     /**
      * A node has made a mistake, or the workload is weak. If the test restarts, a warning can arrive again.
