@@ -46,8 +46,7 @@ public final class Provenance {
         SortedMap<String, String> facts = new TreeMap<>();
         Git.ask(directory, "rev-parse", "HEAD").ifPresent(commit -> {
             facts.put("git-commit", commit);
-            Git.ask(directory, "status", "--porcelain")
-                    .ifPresent(status -> facts.put("git-dirty", Boolean.toString(!status.isEmpty())));
+            Git.isDirty(directory, true).ifPresent(isDirty -> facts.put("git-dirty", isDirty.toString()));
         });
         files.forEach((name, file) -> {
             boolean isNode = name.startsWith(NODE);
@@ -93,7 +92,8 @@ public final class Provenance {
 
     /** With {@code -dirty} if files were changed. */
     private static Optional<String> commit(Path directory) {
-        return Git.ask(directory, "describe", "--always", "--dirty", "--abbrev=40", "--exclude=*");
+        return Git.ask(directory, "rev-parse", "HEAD")
+                .flatMap(hash -> Git.isDirty(directory, false).map(isDirty -> isDirty ? hash + "-dirty" : hash));
     }
 
     /**

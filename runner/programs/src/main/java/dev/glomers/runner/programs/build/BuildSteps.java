@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -56,18 +57,15 @@ public final class BuildSteps {
     }
 
     /**
-     * Checks a commit out into an empty tree, without changing the repository or its index, and runs the script there.
+     * Checks a commit out into an empty tree, and runs the script there. Temporary files are left beside the tree.
      *
      * @param folder the node's directory in that tree
      */
     public void runScriptAt(String description, Path repository, String commit, Path tree, Path folder)
             throws InterruptedException {
-        ProcessBuilder git = new ProcessBuilder(
-                "git", "-C", repository.toString(), "--work-tree=" + tree, "read-tree", "--reset", "-u", commit);
-        git.environment().put("GIT_INDEX_FILE", tree + ".index");
+        RevisionCheckout checkout = new RevisionCheckout(tree.resolveSibling(""), log, request.limit(), owner);
         announce(description, () -> {
-            Optional<String> why =
-                    log.run(git, "git read-tree " + request.revision().orElse(commit), request.limit(), owner);
+            Optional<String> why = checkout.fill(tree, repository, commit);
             return why.isPresent() ? why : script(folder);
         });
     }
@@ -201,8 +199,11 @@ public final class BuildSteps {
     }
 
     private Optional<String> shell(String command, Path directory) throws IOException, InterruptedException {
+        List<String> words =
+                new ArrayList<>(request.revision().isPresent() ? GitCommand.outsideRepository() : List.of());
         // shell: a build is the user's own shell command, or that of a build tool with quoted words
-        ProcessBuilder shell = new ProcessBuilder("/bin/sh", "-c", command).directory(directory.toFile());
+        words.addAll(List.of("/bin/sh", "-c", command));
+        ProcessBuilder shell = new ProcessBuilder(words).directory(directory.toFile());
         shell.environment().putAll(request.settings().environment());
         return log.run(shell, command, request.limit(), owner);
     }

@@ -132,9 +132,7 @@ public final class Bisection {
             failures.removeIf(Result::hasPassed);
         }
         if (failures.isEmpty()) {
-            boolean isDirty = Git.ask(nodes.get(0).folder(), "status", "--porcelain", "--untracked-files=no")
-                    .filter(changes -> !changes.isEmpty())
-                    .isPresent();
+            boolean isDirty = Git.isDirty(nodes.get(0).folder(), false).orElse(false);
             throw new UserError("--bad: found " + revisions.bad() + ", which passes " + Plural.of(tested, "test")
                     + (isDirty
                             ? "\n    only commits are tested, so your uncommitted changes may be what fails"
