@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.Schemas;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -223,6 +225,23 @@ final class ReuseIT {
                 Printed.by("replay", test().toString(), "--results=" + folder.resolve("replays"))
                         .exitCode());
         assertReused(true, run());
+    }
+
+    @Test
+    void emptyingTheFilesOfAReusedResultLeavesTheEarlierRunWhole() throws IOException {
+        project.replace("echo.yaml", "rate: 10", "rate: 3000");
+        run();
+        Path earlier = newest();
+        long bytes = FileUtils.sizeOfDirectory(earlier.toFile());
+        assertReused(true, run());
+
+        Collection<File> files = FileUtils.listFiles(test().toFile(), null, true);
+        assertTrue(files.stream().anyMatch(file -> file.length() > 256 << 10), "a file is worth sharing");
+        for (File file : files) {
+            Files.write(file.toPath(), new byte[0]);
+        }
+
+        assertEquals(bytes, FileUtils.sizeOfDirectory(earlier.toFile()));
     }
 
     @Test

@@ -13,25 +13,21 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.commons.io.FileUtils;
 
-/** Copies the files of an archived test to another one, as long as they are what they were. */
+/**
+ * Copies the files of an archived test to another one, as long as they are what they were. Hard links would let an edit
+ * in one run change the other. From Java 20 on, {@link Files#copy} makes a clone if the file system can.
+ */
 public final class TestFiles {
     /** A copy of more takes about as long as a test. */
     private static final long MAX_BYTES = 1 << 30;
-
-    /** Larger files are logs and histories, which nothing changes in place, so two tests can share them. */
-    private static final long MAX_COPIED_BYTES = 256 << 10;
 
     /** Each test writes these itself. They are only checked. */
     private static final List<String> OWN = List.of(Archive.CELL, Identity.FILE);
 
     private TestFiles() {}
 
-    /**
-     * The digests of a test's files by their relative paths, without its earlier tries. Empty if they cannot all be copied.
-     *
-     * @param checked the digests with which {@link #copy} has just filled the directory, if it has
-     */
-    public static Optional<SortedMap<String, String>> digests(Path directory, Map<String, String> checked) {
+    /** The digests of a test's files by their relative paths, without its earlier tries. Empty if they cannot all be copied. */
+    public static Optional<SortedMap<String, String>> digests(Path directory) {
         SortedMap<String, String> digests = new TreeMap<>();
         long bytes = 0;
         try (Stream<Path> walk = Files.walk(directory)) {
@@ -44,8 +40,7 @@ public final class TestFiles {
                 if (bytes > MAX_BYTES || !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
                     return Optional.empty();
                 }
-                String known = isShared(file) ? checked.get(name.toString()) : null;
-                digests.put(name.toString(), known != null ? known : checksumOf(file));
+                digests.put(name.toString(), checksumOf(file));
             }
             return Optional.of(digests);
         } catch (IOException | UncheckedIOException e) {
@@ -70,28 +65,12 @@ public final class TestFiles {
             boolean isCopied = !OWN.contains(file.getKey());
             if (isCopied) {
                 Files.createDirectories(target.resolveSibling(""));
-                linkOrCopy(source, target);
+                Files.copy(source, target);
             }
             if (!checksumOf(isCopied ? target : source).equals(file.getValue())) {
                 return false;
             }
         }
         return true;
-    }
-
-    private static void linkOrCopy(Path source, Path target) throws IOException {
-        if (Files.size(source) > MAX_COPIED_BYTES) {
-            try {
-                Files.createLink(target, source);
-                return;
-            } catch (IOException | UnsupportedOperationException e) {
-                // The file system has no hard links, or the file is another user's.
-            }
-        }
-        Files.copy(source, target);
-    }
-
-    private static boolean isShared(Path file) throws IOException {
-        return (int) Files.getAttribute(file, "unix:nlink") > 1;
     }
 }

@@ -19,7 +19,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -89,7 +88,7 @@ record CellReuse(RunContext context, Cell cell, PreparedTest task, Question ownT
                     .orElse(record);
             context.writer().writeCell(result);
             // The run with the original may be deleted.
-            new Offer(this, found.inputs(), start, test.files().digests()).ofWholeTest(record, test.grounds());
+            new Offer(this, found.inputs(), start).ofWholeTest(record, test.grounds());
             return result;
         });
     }
@@ -137,15 +136,11 @@ record CellReuse(RunContext context, Cell cell, PreparedTest task, Question ownT
                         context.identities().usedBy(cell),
                         Optional.of(context.writer().directory()))
                 .filter(any -> isSettled)
-                .map(inputs -> new Offer(this, inputs, context.identities().startOf(cell), Map.of()));
+                .map(inputs -> new Offer(this, inputs, context.identities().startOf(cell)));
     }
 
-    /**
-     * Makes the archived results of the cell known. They depend on these paths, as they were at this time.
-     *
-     * @param checked the digests of the files that the cell has just taken from another test
-     */
-    record Offer(CellReuse reuse, List<Path> inputs, Instant start, Map<String, String> checked) {
+    /** Makes the archived results of the cell known. They depend on these paths, as they were at this time. */
+    record Offer(CellReuse reuse, List<Path> inputs, Instant start) {
         void ofWholeTest(CellRecord record, KnownTest.Grounds grounds) {
             Path directory = reuse.context.directoryOf(reuse.cell);
             reuse.wholeTest().ifPresent(question -> add(question, record, grounds, directory));
@@ -157,14 +152,13 @@ record CellReuse(RunContext context, Cell cell, PreparedTest task, Question ownT
 
         private void add(Question question, CellRecord record, KnownTest.Grounds grounds, Path directory) {
             if (record.outcome() != Outcome.UNFINISHED) {
-                reuse.describe(record, grounds, directory, checked)
+                reuse.describe(record, grounds, directory)
                         .ifPresent(test -> reuse.known().add(question, new Known<>(test, inputs), start));
             }
         }
     }
 
-    private Optional<KnownTest> describe(
-            CellRecord record, KnownTest.Grounds grounds, Path directory, Map<String, String> checked) {
+    private Optional<KnownTest> describe(CellRecord record, KnownTest.Grounds grounds, Path directory) {
         String place =
                 archive().relativize(directory.toAbsolutePath().normalize()).toString();
         String origin = Objects.requireNonNullElse(
@@ -172,7 +166,7 @@ record CellReuse(RunContext context, Cell cell, PreparedTest task, Question ownT
         // Only servers have data files that are worth keeping.
         boolean isThinned =
                 TrimmedCell.isAt(directory) || thins(record) && task.plan().hasServers();
-        return TestFiles.digests(directory, checked)
+        return TestFiles.digests(directory)
                 .map(digests -> new KnownTest.Files(place, digests, denseTest(), isThinned))
                 .map(files -> KnownTest.of(cell, record, origin, grounds, files));
     }
