@@ -3,12 +3,15 @@ package dev.glomers.runner.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.cli.common.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +32,11 @@ final class OutputFilesIT {
             "### Notes: what we tried\n",
             "<?xml version=\"1.0\"?><testsuites><testsuite name=\"pytest\"/></testsuites>\n",
             "<!DOCTYPE html>\n<title>Mine</title>\n",
+            "student,grade\nfirst,A\n",
+            "status\nmine\n",
+            "[\n{\"name\": \"shop\"}\n]\n",
+            "base_url: http://localhost\nrun: make\n",
+            "# Notes\n\n# echo: runs compared\n\nI think that it is faster.\n1 row\n",
             "{\"name\": \"shop\"}\n");
 
     @TempDir
@@ -79,6 +87,51 @@ final class OutputFilesIT {
         glomers(ExitCode.MET, command + "|@out");
         assertTrue(Files.size(file) > 0);
         glomers(ExitCode.MET, command + "|@out");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "run|@echo.yaml|--summary|@out.md",
+                "compare|echo|echo|--output|@out.md",
+                "query|--format|csv|--output|@out.md"
+            })
+    void anOutputThatTheUserHasEditedStays(String command) throws IOException {
+        glomers(ExitCode.MET, "run|@echo.yaml");
+        glomers(ExitCode.MET, command);
+        Path file = Files.writeString(directory.resolve("out.md"), "My conclusion.\n", StandardOpenOption.APPEND);
+
+        glomers(ExitCode.BAD_INPUT, command);
+
+        assertTrue(Files.readString(file).endsWith("My conclusion.\n"));
+    }
+
+    @Test
+    void aQueryReplacesNoTableOfTheUserOrOfARun() throws IOException {
+        glomers(ExitCode.MET, "run|@echo.yaml|--repeats|2");
+        Path marks = Files.writeString(directory.resolve("marks.csv"), "student,grade\nfirst,A\n");
+        Path run = Archive.open(directory.resolve("results")).runs().get(0);
+
+        for (Path table : List.of(marks, run.resolve("groups.csv"), run.resolve("cells.csv"))) {
+            String before = Files.readString(table);
+            glomers(ExitCode.BAD_INPUT, "query|select 1|--format|csv|--output|" + table);
+            assertEquals(before, Files.readString(table));
+        }
+    }
+
+    @Test
+    void aQueryReplacesItsEarlierResultWhenRowsAndColumnsHaveChanged() throws IOException {
+        glomers(ExitCode.MET, "run|@echo.yaml");
+        glomers(ExitCode.MET, "query|--format|csv|--output|@all.csv");
+        FileUtils.deleteDirectory(directory.resolve("results").toFile());
+        Files.writeString(directory.resolve("echo.yaml"), EXPERIMENT + "matrix: {rate: [5, 7]}\n");
+        glomers(ExitCode.MET, "run|@echo.yaml");
+
+        glomers(ExitCode.MET, "query|--format|csv|--output|@all.csv");
+
+        assertEquals(3, Files.readAllLines(directory.resolve("all.csv")).size());
+        Files.move(directory.resolve("all.csv"), directory.resolve("moved.csv"));
+        glomers(ExitCode.MET, "query|--format|csv|--output|@moved.csv");
     }
 
     @Test

@@ -31,7 +31,7 @@ public enum WrittenBy {
     }
 
     /** Whether Glomers may have written the scenario with this text, whatever a user has changed since. */
-    static boolean isGenerated(String text) {
+    public static boolean isGenerated(String text) {
         return text.isEmpty() || text.contains(PREFIX) || FormerModels.hasGeneratedComment(text);
     }
 

@@ -3,6 +3,7 @@ package dev.glomers.bench.cli.common;
 import dev.glomers.bench.hunt.shrink.ScenarioRun;
 import dev.glomers.bench.input.InvalidTestException;
 import dev.glomers.bench.input.ScenarioFile;
+import dev.glomers.bench.input.WrittenBy;
 import dev.glomers.bench.picture.PictureFile;
 import dev.glomers.bench.regression.RegressionFile;
 import dev.glomers.bench.scenario.Scenario;
@@ -18,7 +19,7 @@ public final class ScenarioOut {
     private ScenarioOut() {}
 
     /**
-     * Returns the file if it is new, empty, or holds an earlier scenario that is not a regression test.
+     * Returns the file if it is new, empty, or holds a scenario by Glomers that is not a regression test.
      *
      * @throws InvalidTestException otherwise
      */
@@ -37,15 +38,20 @@ public final class ScenarioOut {
                 || file.toFile().length() == 0) {
             return;
         }
+        Scenario scenario;
+        boolean isRegressionTest;
         try {
-            ScenarioFile.read(file.toString(), Path.of(""));
-            if (RegressionFile.read(file).isEmpty()) {
-                return;
-            }
+            scenario = ScenarioFile.read(file.toString(), Path.of(""));
+            isRegressionTest = RegressionFile.read(file).isPresent();
         } catch (InvalidTestException | ScenarioException | IOException e) {
             throw refusal(file, "is not a scenario");
         }
-        throw refusal(file, "is a regression test");
+        if (isRegressionTest) {
+            throw refusal(file, "is a regression test");
+        }
+        if (!WrittenBy.isGenerated(ScenarioFile.textOf(scenario))) {
+            throw refusal(file, "is a scenario that Glomers has not written");
+        }
     }
 
     /** Refuses to shrink a scenario into its own file, which the user may have written. The default file is ours. */

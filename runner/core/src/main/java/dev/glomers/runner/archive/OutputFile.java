@@ -7,36 +7,39 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
  * The kinds of files that Glomers writes where the user may have files too. An output replaces only an empty file, or an
- * earlier output of its kind, and therefore never an input. Released versions put no mark into their outputs, so a kind
- * is recognized by what all versions of it contain.
+ * earlier output that nobody has edited. {@link WrittenOutputs} knows those of this user. An output from another machine or
+ * an earlier version is recognized by how it begins, if its kind has such a beginning.
  */
 public enum OutputFile {
-    JUNIT("a JUnit report", "\\A<\\?xml.*<testsuites.*\\n.*\\n<properties><property name=\"question\""),
-    SUMMARY("a summary", "\\A### [✓⊗✗?] .+: "),
-    INDEX("an index", "^<title>Glomers: all runs</title>"),
+    JUNIT("a JUnit report", "<\\?xml.*<testsuites.*\\n.*\\n<properties><property name=\"question\""),
+    SUMMARY("a summary", "### [✓⊗✗?] .+: "),
+    INDEX("an index", "<!DOCTYPE html>(?s:.*)\\n<title>Glomers: all runs</title>"),
     COMPARISON(
             "a comparison",
-            "^(# |<title>).*: runs compared",
-            "^base.*: .*\\nrun: ",
-            "\\A(base-run,|\\[\\n\\{\"baseRun\")",
-            "\\A- Maelstrom: ",
-            "\\A<svg class=\"drawn\""),
-    /** The user chooses the columns, so only the layout is known: JSON, a table with its count, or CSV. */
-    QUERY("the result of a query", "\\A\\[\\n[{\\]]", "^[\\d,]+ rows?\\n\\z", "\\A[\\w\"][^\\s,]*,\\S");
+            "# .*: runs compared",
+            "<!DOCTYPE html>(?s:.*)\\n<title>.*: runs compared",
+            "base-run,run,",
+            "\\[\\n\\{\"baseRun\"",
+            "<svg class=\"drawn\""),
+    /** The user chooses the columns, so a result looks like any other table. */
+    QUERY("the result of a query");
 
-    /** A longer file is recognized by its beginning and its end. */
-    private static final int EXCERPT_BYTES = 32 * 1024;
+    private static final int HEAD_BYTES = 32 * 1024;
 
     private final String noun;
-    private final Pattern content;
 
-    OutputFile(String noun, String... formats) {
+    @SuppressWarnings("ImmutableEnumChecker")
+    private final List<String> beginnings;
+
+    OutputFile(String noun, String... beginnings) {
         this.noun = noun;
-        this.content = Pattern.compile(String.join("|", formats), Pattern.MULTILINE);
+        this.beginnings = List.of(beginnings);
     }
 
     /** Checks, before the work begins, that the file that a flag names can take this output. */
@@ -47,8 +50,8 @@ public enum OutputFile {
         UserError.require(!Files.isDirectory(file), given, "a directory", expected);
         UserError.require(Files.isDirectory(directory), given, "no directory " + directory, expected);
         if (!mayWrite(file)) {
-            throw new UserError(given + ": found a file that is not " + noun + " by Glomers, and would be overwritten"
-                    + "\n    name another file, or delete this one");
+            throw new UserError(given + ": found a file that is not " + noun + " by Glomers, or has been edited, and"
+                    + " would be overwritten\n    name another file, or delete this one");
         }
     }
 
@@ -57,19 +60,18 @@ public enum OutputFile {
         if (!Files.isRegularFile(file) || isShared(file)) {
             return true;
         }
-        if (file.endsWith(Archive.TABLE) && Files.exists(file.resolveSibling(Archive.MANIFEST))) {
+        Optional<String> head = IfReadable.get(() -> head(file));
+        if (head.isEmpty()) {
             return false;
         }
-        // A table with one column has no layout by which to know it.
-        if (this == QUERY && file.toString().endsWith(".csv")) {
+        if (head.get().isBlank() && file.toFile().length() <= HEAD_BYTES) {
             return true;
         }
-        try {
-            String excerpt = excerpt(file);
-            return excerpt.isBlank() || content.matcher(excerpt).find();
-        } catch (IOException e) {
-            return false;
-        }
+        boolean isRecognized = beginnings.stream()
+                .anyMatch(beginning ->
+                        Pattern.compile(beginning).matcher(head.get()).lookingAt());
+        // People do not edit a JUnit report, but the tools of a CI server do.
+        return this == JUNIT ? isRecognized : WrittenOutputs.isUnchanged(file).orElse(isRecognized);
     }
 
     /** Replaces a file that has been checked, or appends to one that other programs also write to. */
@@ -79,6 +81,14 @@ public enum OutputFile {
                     file, () -> Files.writeString(file, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND));
         } else {
             AtomicFile.write(file, text);
+            remember(file);
+        }
+    }
+
+    /** Lets a later command replace what has just been written to this file. */
+    public static void remember(Path file) {
+        if (Files.isRegularFile(file) && !isShared(file)) {
+            WrittenOutputs.add(file);
         }
     }
 
@@ -91,11 +101,9 @@ public enum OutputFile {
                         && whole.equals(Path.of(stepSummary).toAbsolutePath().normalize());
     }
 
-    private static String excerpt(Path file) throws IOException {
+    private static String head(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            String beginning = new String(in.readNBytes(EXCERPT_BYTES), StandardCharsets.UTF_8);
-            in.skipNBytes(Files.size(file) - 2L * EXCERPT_BYTES);
-            return beginning + new String(in.readNBytes(EXCERPT_BYTES), StandardCharsets.UTF_8);
+            return new String(in.readNBytes(HEAD_BYTES), StandardCharsets.UTF_8);
         }
     }
 }

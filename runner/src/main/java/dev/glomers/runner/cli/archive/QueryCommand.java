@@ -85,7 +85,6 @@ public final class QueryCommand extends ArchiveCommand {
             out().flush();
             return ExitCode.MET;
         }
-        OutputFile.QUERY.check("--output", output);
         try {
             out().println("Wrote " + writeFile(output) + " to " + output);
             return ExitCode.MET;
@@ -103,9 +102,14 @@ public final class QueryCommand extends ArchiveCommand {
             if (result.checkError()) {
                 throw new IOException("disk full?");
             }
+            // Without a cache, as in a new container, only its content shows that the file is an earlier result.
+            if (!Files.isRegularFile(file) || OutputFile.isShared(file) || Files.mismatch(scratch, file) >= 0) {
+                OutputFile.QUERY.check("--output", file);
+            }
             try (OutputStream to = new FileOutputStream(file.toFile(), OutputFile.isShared(file))) {
                 Files.copy(scratch, to);
             }
+            OutputFile.remember(file);
             return written;
         } finally {
             Files.delete(scratch);

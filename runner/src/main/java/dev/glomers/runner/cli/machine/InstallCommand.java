@@ -56,10 +56,10 @@ public final class InstallCommand extends GlomersCommand {
         if (!Files.isDirectory(unpacked)) {
             throw new UserError("found no " + unpacked + " to install; build it with: ./mvnw -DskipTests package");
         }
-        installation.obstacles().stream().findFirst().ifPresent(file -> {
-            throw new UserError(file + " exists, and is not from Glomers; move it away, or use another --prefix");
-        });
         try {
+            installation.obstacles(unpacked).stream().findFirst().ifPresent(file -> {
+                throw new UserError(file + " exists, and is not from Glomers; move it away, or use another --prefix");
+            });
             installation.install(unpacked);
         } catch (IOException e) {
             throw PrefixOption.cannotWrite(e);

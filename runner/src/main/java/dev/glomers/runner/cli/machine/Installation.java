@@ -42,11 +42,15 @@ record Installation(Path prefix) {
         return Files.isRegularFile(folder().resolve(LIST));
     }
 
-    /** Files of other programs where a link should be. */
-    List<Path> obstacles() {
-        return LINKS.stream()
-                .map(prefix::resolve)
-                .filter(link -> Files.exists(link, LinkOption.NOFOLLOW_LINKS) && !isOurs(link))
+    /** Files of the user or of other programs where a link or a file of this package should be. */
+    List<Path> obstacles(Path unpacked) throws IOException {
+        List<String> files = filesOf(unpacked);
+        if (isThere()) {
+            files.removeAll(Files.readAllLines(folder().resolve(LIST)));
+        }
+        Stream<Path> links = LINKS.stream().map(prefix::resolve).filter(link -> !isOurs(link));
+        return Stream.concat(links, files.stream().map(folder()::resolve))
+                .filter(file -> Files.exists(file, LinkOption.NOFOLLOW_LINKS))
                 .toList();
     }
 
@@ -56,8 +60,7 @@ record Installation(Path prefix) {
                 .isPresent();
     }
 
-    void install(Path unpacked) throws IOException {
-        remove();
+    private static List<String> filesOf(Path unpacked) throws IOException {
         List<String> files = new ArrayList<>();
         for (String part : PARTS) {
             try (Stream<Path> found = Files.walk(unpacked.resolve(part))) {
@@ -68,6 +71,12 @@ record Installation(Path prefix) {
                         .forEach(files::add);
             }
         }
+        return files;
+    }
+
+    void install(Path unpacked) throws IOException {
+        remove();
+        List<String> files = filesOf(unpacked);
         PathUtils.createParentDirectories(folder().resolve(LIST));
         Files.write(folder().resolve(LIST), files);
         for (String file : files) {

@@ -92,6 +92,17 @@ class InstallationTest {
         Path bench =
                 Files.createDirectories(installation.prefix().resolve("bin")).resolve("bench");
         Files.writeString(bench, "another program");
-        assertEquals(List.of(bench), installation.obstacles());
+        assertEquals(List.of(bench), installation.obstacles(unpacked));
+    }
+
+    @Test
+    void aFileOfTheUserWhereOneOfOursBelongsIsAnObstacleAndAnInstalledOneIsNot() throws IOException {
+        Path own = Files.createDirectories(installation.folder().resolve("bin")).resolve("glomers");
+        Files.writeString(own, "my own script");
+        assertEquals(List.of(own), installation.obstacles(unpacked));
+
+        Files.delete(own);
+        installation.install(unpacked);
+        assertEquals(List.of(), installation.obstacles(unpacked));
     }
 }
