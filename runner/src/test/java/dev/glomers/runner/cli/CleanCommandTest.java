@@ -183,6 +183,24 @@ final class CleanCommandTest {
         assertEquals(List.of(), inArchive(clean()));
     }
 
+    @Test
+    void directoriesOfTheUserAreNoLeftoversWhateverTheyAreCalled() throws Exception {
+        Path run = SampleRuns.write(
+                archive(),
+                "trial",
+                "Does it hold?",
+                List.of(SampleCells.cell("a").expectValid()),
+                1);
+        for (String name : List.of(".work", "thesis/.work", "thesis/.removed-chapters", "thesis/1/cells/a/.work")) {
+            Files.createDirectories(archive().folder().resolve(name));
+        }
+        Files.createDirectories(run.resolve("notes/.work"));
+        Files.writeString(archive().folder().resolve("thesis/1/run.json"), "{}");
+        age(Files.writeString(archive().folder().resolve("thesis/.draft.999999999-1.tmp"), "mine"));
+
+        assertEquals(List.of(), inArchive(clean("--dry-run")));
+    }
+
     /** What was said to be removed from this archive; others on this machine may have left something elsewhere. */
     private List<Path> inArchive(String said) {
         return said.lines()

@@ -38,9 +38,8 @@ public record KnownFiles(Archive archive) {
         }
     }
 
-    private Path directory() {
-        // The answers have absolute paths and the checksums of secrets, and no workflow uploads a directory with this
-        // name.
+    Path directory() {
+        // The answers have absolute paths and checksums of secrets. Workflows upload no directory of this name.
         return archive.folder().resolve(DIRECTORY).resolve(Archive.STORE);
     }
 
@@ -92,7 +91,8 @@ public record KnownFiles(Archive archive) {
                 .flatMap(run -> IfReadable.get(() -> RunSummary.read(run).start()).stream())
                 .min(Comparator.naturalOrder())
                 .orElseGet(Instant::now);
-        CellDirectory.list(directory(), "[!.]*").stream()
+        CellDirectory.list(directory(), "*").stream()
+                .filter(file -> String.valueOf(file.getFileName()).matches("[0-9a-f]{64}"))
                 .filter(file -> file.toFile().lastModified() < time.toEpochMilli())
                 .forEach(Removal::remove);
     }

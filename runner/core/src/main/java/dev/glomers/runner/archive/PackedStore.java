@@ -105,7 +105,10 @@ public final class PackedStore {
                 .toList();
     }
 
-    /** Replaces a file with its packed or unpacked form, which may have another name. */
+    /**
+     * Replaces a file with its packed or unpacked form, which may have another name. If that name is taken by a
+     * file with other content, such as a copy in which the user has made notes, both stay.
+     */
     private static void replace(
             Path file, String name, InputStream content, IOBiConsumer<InputStream, OutputStream> conversion)
             throws IOException {
@@ -116,12 +119,28 @@ public final class PackedStore {
                     OutputStream out = new BufferedOutputStream(Files.newOutputStream(aside))) {
                 conversion.accept(content, out);
             }
+            if (!other.equals(file) && Files.exists(other) && !isRemnant(other, aside)) {
+                return;
+            }
             Files.move(aside, other, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } finally {
             Files.deleteIfExists(aside);
         }
         if (!other.equals(file)) {
             Files.delete(file);
+        }
+    }
+
+    /** Whether an interruption may have left this file in place of the complete one. */
+    private static boolean isRemnant(Path file, Path complete) throws IOException {
+        long firstDifference = Files.mismatch(file, complete);
+        if (firstDifference < 0 || firstDifference == Files.size(file)) {
+            return true;
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] signature = in.readNBytes(2);
+            return file.toString().endsWith(StoreFile.PACKED)
+                    && !GzipCompressorInputStream.matches(signature, signature.length);
         }
     }
 

@@ -9,6 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -66,10 +67,33 @@ public final class Removal {
                 .toList();
     }
 
-    /**
-     * Deletes a run, and its experiment's directory if empty. Renames it first, so readers see all of it or nothing.
-     */
+    /** Deletes a run except for the user's files in it, and its experiment's directory if empty. */
     static void removeRun(Path run) {
+        List<Path> ofUser = RunFiles.ofUser(run);
+        if (ofUser.isEmpty()) {
+            removeWhole(run);
+        } else {
+            removeAllBut(ofUser, run);
+        }
+    }
+
+    /** Deletes the manifest last, so that the command can be repeated after an interruption. */
+    private static void removeAllBut(List<Path> kept, Path directory) {
+        List<Path> entries = new ArrayList<>(CellDirectory.list(directory, "*"));
+        entries.removeAll(kept);
+        entries.sort(
+                Comparator.comparing(file -> file.endsWith(Archive.MANIFEST) || file.endsWith(HuntRecord.MANIFEST)));
+        for (Path entry : entries) {
+            if (kept.stream().anyMatch(file -> file.startsWith(entry))) {
+                removeAllBut(kept, entry);
+            } else {
+                remove(entry);
+            }
+        }
+    }
+
+    /** Renames the run first, so readers see all of it or nothing. */
+    private static void removeWhole(Path run) {
         Path experiment = run.resolveSibling("");
         Path aside = run.resolveSibling(REMOVED + run.getFileName());
         try {
@@ -105,25 +129,55 @@ public final class Removal {
         }
     }
 
-    /** Finds what killed processes left: temporary files, and directories of incomplete cells and half-deleted runs. */
+    /**
+     * Finds what killed processes left: temporary files, and directories of incomplete cells and half-deleted runs. It
+     * looks only where Glomers makes them, since the user may have files of the same names elsewhere.
+     */
     public static List<Path> leftovers(Archive archive) {
-        List<Path> found = new ArrayList<>();
-        addLeftovers(archive.folder(), found);
+        List<Path> found = new ArrayList<>(temporaryFiles(archive.folder(), ".index*.html.*"));
+        found.addAll(temporaryFiles(new KnownFiles(archive).directory(), ".*"));
+        for (Path experiment : Archive.foldersIn(archive.folder())) {
+            found.addAll(temporaryFiles(experiment, ".baselines.json.*"));
+            CellDirectory.list(experiment, REMOVED + "*").stream()
+                    .filter(Removal::isHalfDeletedRun)
+                    .forEach(found::add);
+            for (Path run : Archive.foldersIn(experiment)) {
+                if (RunFiles.isRunOrHunt(run) && !Archive.isBeingWritten(run)) {
+                    addLeftovers(run, found);
+                    // A working directory next to a cell.json marks an incomplete cell. Resuming the run deletes both.
+                    RunFiles.cells(run).stream()
+                            .filter(cell -> Files.notExists(cell.resolve(Archive.CELL)))
+                            .map(cell -> cell.resolve(Archive.WORK))
+                            .filter(work -> Files.isDirectory(work, LinkOption.NOFOLLOW_LINKS))
+                            .forEach(found::add);
+                }
+            }
+        }
         return found.stream().sorted().toList();
     }
 
+    private static boolean isHalfDeletedRun(Path aside) {
+        String name = String.valueOf(aside.getFileName()).substring(REMOVED.length());
+        return Files.isDirectory(aside, LinkOption.NOFOLLOW_LINKS) && RunFiles.isId(Path.of(name));
+    }
+
+    /** Adds the temporary files in a run's directory, or below it. */
     private static void addLeftovers(Path directory, List<Path> found) {
-        for (Path file : CellDirectory.list(directory, "*")) {
-            boolean isDirectory = Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS);
-            if (isDirectory ? isLeftover(file) : isOldTemporary(file)) {
-                found.add(file);
-            } else if (isDirectory && file.endsWith(Archive.STORE)) {
-                // The harness and the nodes wrote the rest of the store, whatever its files are called.
-                PackedStore.temporaryFiles(file).stream().filter(Removal::isOld).forEach(found::add);
-            } else if (isDirectory && !(Files.exists(file.resolve(Archive.MANIFEST)) && Archive.isBeingWritten(file))) {
-                addLeftovers(file, found);
-            }
+        if (directory.endsWith(Archive.STORE)) {
+            // The harness and the nodes wrote the rest of the store, whatever its files are called.
+            PackedStore.temporaryFiles(directory).stream()
+                    .filter(Removal::isOld)
+                    .forEach(found::add);
+        } else {
+            found.addAll(temporaryFiles(directory, ".*"));
+            Archive.foldersIn(directory).forEach(inner -> addLeftovers(inner, found));
         }
+    }
+
+    private static List<Path> temporaryFiles(Path directory, String names) {
+        return CellDirectory.list(directory, names).stream()
+                .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) && isOldTemporary(file))
+                .toList();
     }
 
     private static boolean isOldTemporary(Path file) {
@@ -135,11 +189,5 @@ public final class Removal {
 
     private static boolean isOld(Path file) {
         return System.currentTimeMillis() - file.toFile().lastModified() > OLD_MILLIS;
-    }
-
-    private static boolean isLeftover(Path directory) {
-        // A working directory next to a cell.json marks an incomplete cell. Resuming the run deletes both.
-        return directory.endsWith(Archive.WORK) && Files.notExists(directory.resolveSibling(Archive.CELL))
-                || String.valueOf(directory.getFileName()).startsWith(REMOVED);
     }
 }

@@ -2,7 +2,6 @@ package dev.glomers.runner.report;
 
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.AtomicFile;
-import dev.glomers.runner.archive.CellDirectory;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.IfReadable;
@@ -10,6 +9,7 @@ import dev.glomers.runner.archive.OutputFile;
 import dev.glomers.runner.archive.PackedCells;
 import dev.glomers.runner.archive.Removal;
 import dev.glomers.runner.archive.Run;
+import dev.glomers.runner.archive.RunFiles;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.answer.EffectTable;
 import dev.glomers.runner.report.format.Markdown;
@@ -109,7 +109,7 @@ public final class Reports {
 
     /** Writes the files of these pictures, and deletes those of an earlier report that are no longer needed. */
     private static void write(Path directory, Map<String, String> pictures) {
-        CellDirectory.list(directory, "report-*.svg").stream()
+        RunFiles.charts(directory).stream()
                 .filter(file -> !pictures.containsKey(String.valueOf(file.getFileName())))
                 .forEach(Removal::remove);
         pictures.forEach((name, svg) -> AtomicFile.write(directory.resolve(name), svg));

@@ -1,5 +1,6 @@
 package dev.glomers.runner.archive;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -56,6 +57,19 @@ final class PackedStoreTest {
             }
         }
         return files;
+    }
+
+    @Test
+    void anUnpackedCopyWithNotesAndItsOriginalBothStay() throws IOException {
+        PackedStore.pack(store);
+        byte[] original = Files.readAllBytes(store.resolve("history.edn.gz"));
+        Path copy = Files.writeString(store.resolve("history.edn"), "; my notes\n" + OP.repeat(5_000));
+
+        PackedStore.unpack(store);
+        PackedStore.pack(store);
+
+        assertTrue(Files.readString(copy).startsWith("; my notes"));
+        assertArrayEquals(original, Files.readAllBytes(store.resolve("history.edn.gz")));
     }
 
     @Test

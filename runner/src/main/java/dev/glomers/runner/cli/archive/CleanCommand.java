@@ -18,6 +18,7 @@ import dev.glomers.runner.archive.PackedStore;
 import dev.glomers.runner.archive.Removal;
 import dev.glomers.runner.archive.Retention;
 import dev.glomers.runner.archive.Run;
+import dev.glomers.runner.archive.RunFiles;
 import dev.glomers.runner.cli.common.Amounts;
 import dev.glomers.runner.cli.common.ArchiveCommand;
 import dev.glomers.runner.cli.common.ConfirmOption;
@@ -189,16 +190,24 @@ public final class CleanCommand extends ArchiveCommand {
     }
 
     private List<Path> finished(String done) {
-        return names.stream()
-                .map(name -> archive.finished(name, done))
-                .distinct()
-                .toList();
+        return names.stream().map(name -> finished(name, done)).distinct().toList();
+    }
+
+    private Path finished(String name, String done) {
+        Path run = archive.finished(name, done);
+        UserError.require(
+                RunFiles.isRunOrHunt(run),
+                name,
+                "a directory that Glomers has not made",
+                "a run or a hunt that glomers list shows");
+        return run;
     }
 
     private void removeAllBut(int keep) {
         UserError.require(keep >= 0, "--keep", keep, "0 or more");
         List<Path> runs = new ArrayList<>(archive.open().runs());
         runs.addAll(archive.open().hunts());
+        runs.removeIf(run -> !RunFiles.isRunOrHunt(run));
         for (String experiment : names) {
             if (runs.stream().noneMatch(run -> Archive.experimentOf(run).equals(experiment))) {
                 throw new UserError(experiment + ": found no run of it in " + archive.folder()
@@ -226,10 +235,13 @@ public final class CleanCommand extends ArchiveCommand {
     private void remove(List<Path> runs) {
         long total = 0;
         for (int i = 0; i < runs.size(); i++) {
-            long bytes = Removal.bytes(runs.get(i));
+            List<Path> ofUser = RunFiles.ofUser(runs.get(i));
+            long bytes = Removal.bytes(runs.get(i))
+                    - ofUser.stream().mapToLong(Removal::bytes).sum();
             total += bytes;
             if (i < SHOWN) {
                 out().println("  " + runs.get(i) + "  " + Amounts.bytes(bytes));
+                ofUser.forEach(file -> out().println("    except for your " + Terminal.printable(file.toString())));
             }
         }
         if (runs.size() > SHOWN) {
@@ -269,7 +281,7 @@ public final class CleanCommand extends ArchiveCommand {
 
     /** Changes the stores of a run, then rewrites its report, because that links to files in them. */
     private void change(String done, IOConsumer<Path> change) {
-        Path directory = archive.finished(names.get(0), done);
+        Path directory = finished(names.get(0), done);
         Run run = Archive.read(directory);
         List<CellRecord> chosen = chosen(run);
         if (isDryRun) {
