@@ -33,8 +33,6 @@ public enum OutputFile {
     private static final int HEAD_BYTES = 32 * 1024;
 
     private final String noun;
-
-    @SuppressWarnings("ImmutableEnumChecker")
     private final List<String> beginnings;
 
     OutputFile(String noun, String... beginnings) {

@@ -1,6 +1,6 @@
 package dev.glomers.runner.archive;
 
-import dev.glomers.bench.process.image.ContainerFiles;
+import dev.glomers.bench.support.store.CacheLocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ final class WrittenOutputs {
 
     private static Path noteOf(Path file) throws IOException {
         String name = DigestUtils.sha256Hex(file.toRealPath().toString());
-        return ContainerFiles.cacheOfUser().resolve("outputs").resolve(name);
+        return CacheLocation.directory().resolve("outputs").resolve(name);
     }
 
     private static String checksumOf(Path file) throws IOException {

@@ -4,6 +4,7 @@ import dev.glomers.bench.process.os.DryRun;
 import dev.glomers.bench.process.os.OwnedDirectories;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.support.RunScope;
+import dev.glomers.bench.support.store.CacheLocation;
 import dev.glomers.wire.Json;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -230,11 +231,7 @@ public final class Images {
         if (ImageHandover.isContainer()) {
             return Path.of(ImageHandover.VOLUME, "images");
         }
-        String chosen = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
-        String home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
-        return (chosen.startsWith("/") ? Path.of(chosen) : Path.of(home, ".cache"))
-                .toAbsolutePath()
-                .resolve("glomers/images");
+        return CacheLocation.directory().resolve("images");
     }
 
     /** An image gets its final name only when it is complete. A lock keeps other runs from unpacking it meanwhile. */
