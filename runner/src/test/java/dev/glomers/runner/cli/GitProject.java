@@ -94,10 +94,13 @@ record GitProject(Path machine) {
         return new RunnerProcess(builder.start(), output);
     }
 
-    /** Gives tracked files a new time, so that git reads them again, and would like to refresh both indexes. */
+    /** Gives tracked files another time, so that git reads them again, and would like to refresh both indexes. */
     void touchFiles() throws IOException {
         for (String name : List.of("node.py", "library/answer.py")) {
-            Files.setLastModifiedTime(directory().resolve(name), FileTime.from(Instant.now()));
+            Path file = directory().resolve(name);
+            // Git may compare only whole seconds.
+            Instant earlier = Files.getLastModifiedTime(file).toInstant().minusSeconds(10);
+            Files.setLastModifiedTime(file, FileTime.from(earlier));
         }
     }
 
