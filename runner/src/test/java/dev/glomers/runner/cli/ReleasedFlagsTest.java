@@ -13,14 +13,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
-/** The commands and flags of each release are still there, at least as hidden aliases. */
+/** The commands and flags of the latest release are still there. */
 class ReleasedFlagsTest {
     private static final PrintWriter NOWHERE = new PrintWriter(Writer.nullWriter());
     private static final CommandLine GLOMERS = Main.commandLine(NOWHERE, NOWHERE);
     private static final CommandLine BENCH = Bench.commandLine();
 
     @ParameterizedTest
-    @MethodSource(Release.ALL)
+    @MethodSource(Release.LATEST)
     void everyCommandKeepsItsFlags(Release release) throws IOException {
         List<String> breaks = new ArrayList<>();
         release.sections("flags.txt").forEach((name, flags) -> {

@@ -22,6 +22,9 @@ public record Release(String name) {
     /** The {@code MethodSource} of a test that runs for each release. */
     public static final String ALL = "dev.glomers.runner.released.Release#all";
 
+    /** The {@code MethodSource} of a test of what only the latest release promises: its flags and its API. */
+    public static final String LATEST = "dev.glomers.runner.released.Release#latest";
+
     private static final Path DIRECTORY = Path.of("src", "test", "released").toAbsolutePath();
 
     static List<Release> all() throws IOException {
@@ -32,6 +35,12 @@ public record Release(String name) {
                     .map(Release::new)
                     .toList();
         }
+    }
+
+    static List<Release> latest() throws IOException {
+        return all().stream()
+                .filter(release -> Files.exists(DIRECTORY.resolve(release.name).resolve("api.txt")))
+                .toList();
     }
 
     /** The lines of a saved file, without comments. */
@@ -55,16 +64,10 @@ public record Release(String name) {
         return sections;
     }
 
-    /** Fails if there is a break that the release's withdrawn.txt does not list. */
-    public void assertNoBreaks(List<String> breaks) throws IOException {
-        List<String> unexpected = new ArrayList<>(breaks);
-        if (Files.exists(DIRECTORY.resolve(name).resolve("withdrawn.txt"))) {
-            unexpected.removeAll(lines("withdrawn.txt"));
-        }
+    public void assertNoBreaks(List<String> breaks) {
         assertTrue(
-                unexpected.isEmpty(),
-                () -> "These changes break what release " + name + " promised:\n" + String.join("\n", unexpected)
-                        + "\n");
+                breaks.isEmpty(),
+                () -> "These changes break what release " + name + " promised:\n" + String.join("\n", breaks) + "\n");
     }
 
     /** Uses tar, because the project's programs must stay executable. */

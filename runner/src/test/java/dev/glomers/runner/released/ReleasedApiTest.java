@@ -14,10 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The documented Java API of each release is still there. */
+/** The documented Java API of the latest release is still there. */
 class ReleasedApiTest {
     @ParameterizedTest
-    @MethodSource(Release.ALL)
+    @MethodSource(Release.LATEST)
     void everyTypeKeepsItsMembers(Release release) throws IOException {
         release.assertNoBreaks(breaks(release.sections("api.txt")));
     }

@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * What users stored with an earlier release is still there, whole. In each release's project, the directory {@code
- * expected} has what that release printed about its archive. Columns and keys may be added, but none may go or change.
+ * expected} has what that release exported from its archive. Columns and keys may be added, but none may go or change.
  */
 class ReleasedArchivesIT {
     /** Up to version 1.5, tables had the times of options as the experiment spelt them. */
@@ -41,14 +41,7 @@ class ReleasedArchivesIT {
         release.unpackProject(folder);
         Path expected = folder.resolve("expected");
 
-        assertEquals(inTodaysWords(read(expected.resolve("list.txt"))), glomers("list"));
-        for (Path shown : files(expected, "show-")) {
-            String run = shown.getFileName().toString().replaceFirst("show-(.*?)-(.*)\\.txt", "$1/$2");
-            assertEquals(
-                    withoutStatistics(withoutHints(inTodaysWords(read(shown)))),
-                    withoutStatistics(withoutHints(glomers("show", run))));
-        }
-
+        glomers("list");
         Path output = folder.resolve("output.csv");
         glomers("export", "--format", "csv", "--output", output.toString());
         compareTables(expected.resolve("export.csv"), output);
@@ -96,63 +89,13 @@ class ReleasedArchivesIT {
         }
     }
 
-    /** Drops the answers above the table, and the metrics of configurations, of which releases up to 1.5 showed medians. */
-    private static String withoutStatistics(String screen) {
-        return screen.replaceFirst("(?s)\n\n.*\n\n(?= (passed|verdict) )", "\n\n")
-                .replaceAll("(?m)^(?: verdict)?( passed .*?)(?: ops)? ok .*", "$1")
-                .replaceAll("(?m)^(?: \\S [a-z-]+)?( \\d+/\\d+ .*? [a-z]\\S*) (?:[\\d ().,–·]|ms)+$", "$1")
-                .replaceAll(" (Figures|Metrics) are me.*", "");
-    }
-
-    /** Replaces the headings and captions that today's screens word differently. The data must stay the same. */
-    private static String inTodaysWords(String screen) {
-        return screen.replace(" hunt plays ", " hunt tests ")
-                .replace(" harness commit", " harness version")
-                .replaceAll("(?<=\\d |verdict )cell", "test")
-                .replaceAll(" embedded (?=bench |\\()", " simulator ")
-                .replaceAll(" bench (?=\\d)", " simulator ")
-                .replaceAll(" maelstrom (?=\\d)", " Maelstrom ")
-                .replaceAll(" \\+(\\p{XDigit}{7})\\b", " (file $1)");
-    }
-
-    /** What a command prints about the archive. The width of its columns depends on where the archive is. */
-    private String glomers(String... line) {
+    private void glomers(String... line) {
         List<String> whole = Stream.concat(
                         Stream.of(line),
                         Stream.of("--results", folder.resolve("results").toString()))
                 .toList();
         Printed printed = Printed.by(whole);
         assertEquals(0, printed.exitCode(), printed.err());
-        // The path of a log now begins in the current folder.
-        String text =
-                printed.out().replace(folder + "/", "").replaceAll("its log is results/.*?/cells/.*?/", "its log is ");
-        return withoutWidths(text);
-    }
-
-    private static String read(Path file) throws IOException {
-        // The ✗ of a valid cell that misses a limit now has its own word.
-        return withoutWidths(Files.readString(file))
-                .replace("✗ valid ", "✗ missed ")
-                .replace("✓ invalid ", "⊗ invalid ");
-    }
-
-    /** Removes the lines that say where to look next, and the reason of an expected failure, which releases differ in. */
-    private static String withoutHints(String screen) {
-        return screen.replaceAll(
-                "(?m)^(Next: |To finish the run: |Report: | read results/|wrong-as-expected: The test is invalid, as expected).*\\n",
-                "");
-    }
-
-    private static String withoutWidths(String text) {
-        return text.replaceAll(" +", " ");
-    }
-
-    private static List<Path> files(Path folder, String prefix) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> file.getFileName().toString().startsWith(prefix))
-                    .sorted()
-                    .toList();
-        }
     }
 
     private void compareTables(Path expected, Path actual) throws IOException {

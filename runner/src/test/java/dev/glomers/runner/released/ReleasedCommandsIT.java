@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** In the project of each release, its experiments still run, and its stored failures still reproduce. */
+/** The stored failures of each release still reproduce, and the commands of the latest release still work. */
 class ReleasedCommandsIT {
     private static final Path BENCH = Path.of("..", "bench", "bin", "bench").toAbsolutePath();
     private static final List<String> JVM_OPTIONS = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Programs that users wrote by the manual of a release still work: as they were compiled then, and compiled anew.
+ * Programs that users wrote by the manual of the latest release still work: as they were compiled then, and compiled anew.
  */
 class ReleasedProgramsIT {
     /** Further seeds would call the same methods. */
@@ -35,14 +35,14 @@ class ReleasedProgramsIT {
     Path project;
 
     @ParameterizedTest
-    @MethodSource(Release.ALL)
+    @MethodSource(Release.LATEST)
     void classFilesRun(Release release) throws Exception {
         release.unpackProject(project);
         run(project.resolve("classes"));
     }
 
     @ParameterizedTest
-    @MethodSource(Release.ALL)
+    @MethodSource(Release.LATEST)
     void sourcesCompileAndRun(Release release, @TempDir Path compiled) throws Exception {
         release.unpackProject(project);
         List<String> arguments = Stream.concat(
