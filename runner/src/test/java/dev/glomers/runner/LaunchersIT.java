@@ -123,7 +123,7 @@ final class LaunchersIT {
     void aUsersGarbageCollectorWins(String variable) throws IOException, InterruptedException {
         Map<String, String> options = Map.of(variable, "-XX:+UseG1GC -Xms256m");
         Files.writeString(folder.resolve("echo.yaml"), ECHO);
-        said(options, PROJECT.resolve("glomers").toString(), "run", "echo.yaml", "--engine", "embedded");
+        said(options, PROJECT.resolve("glomers").toString(), "run", "echo.yaml", "--engine", "simulator");
         said(options, PROJECT.resolve("bench/bin/bench").toString(), "--help");
         said(options, PROJECT.resolve("node/bin/node").toString(), "--help");
     }
@@ -131,7 +131,6 @@ final class LaunchersIT {
     @ParameterizedTest
     @CsvSource({
         "hunt --seeds=9 --node 3=./mine, true",
-        "explore, true",
         "run my-experiment.yaml, true",
         "run gossip-glomers --only 3a, true",
         "check history.edn, true",
@@ -165,7 +164,7 @@ final class LaunchersIT {
         assertTrue(node.toFile().setExecutable(true));
         Files.writeString(
                 folder.resolve("class.yaml"), ECHO.replace("node: echo", "nodes: {from: students/*/, command: ./run}"));
-        String run = said(PROJECT.resolve("glomers").toString(), "run", "class.yaml", "--engine", "embedded");
+        String run = said(PROJECT.resolve("glomers").toString(), "run", "class.yaml", "--engine", "simulator");
         assertTrue(run.contains("✓ valid"), run);
     }
 

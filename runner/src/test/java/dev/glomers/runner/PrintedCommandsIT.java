@@ -142,7 +142,7 @@ final class PrintedCommandsIT {
                 "run",
                 "sub/echoes.yaml",
                 "--engine",
-                "embedded",
+                "simulator",
                 "--only",
                 "*repeat=2*",
                 "--seed",
@@ -160,7 +160,7 @@ final class PrintedCommandsIT {
         handIn("wrong-echo.sh", start.resolve("students/Zoë & Max"), "run");
         handIn("echo.sh", start.resolve("students/ann"), "run");
         Files.writeString(start.resolve("class.yaml"), ECHO + "nodes: {from: students/*/, command: ./run}\n");
-        Ended ended = glomers(Map.of(), "run", "class.yaml", "--engine", "embedded");
+        Ended ended = glomers(Map.of(), "run", "class.yaml", "--engine", "simulator");
         List<Path> histories = find(start.resolve("results"), "history.edn").stream()
                 .filter(history -> !history.toString().contains("ann"))
                 .toList();

@@ -101,8 +101,7 @@ final class HelpCommand extends GlomersCommand {
 
     /** The help of a command such as {@code run} or {@code baseline set}. */
     private Optional<String> usage(String name) {
-        List<String> path =
-                Overview.current(List.of(name.toLowerCase(Locale.ROOT).split(" ", -1)));
+        List<String> path = List.of(name.toLowerCase(Locale.ROOT).split(" ", -1));
         if (!Overview.names().contains(path.get(0))) {
             return Optional.empty();
         }

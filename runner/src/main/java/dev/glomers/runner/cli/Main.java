@@ -71,7 +71,7 @@ public final class Main extends GlomersCommand implements RecordedCommand.Progra
     static int run(List<String> arguments, PrintWriter out, PrintWriter err) {
         FileNames.warnIfMisread(arguments, System.err);
         Consumer<String> warnings = warning -> err.print(HelpText.wrap("warning: ", Terminal.printable(warning)));
-        List<String> line = Overview.current(MaelstromLine.withoutLauncher(PastedWords.repair(arguments, warnings)));
+        List<String> line = MaelstromLine.withoutLauncher(PastedWords.repair(arguments, warnings));
         CommandLine commandLine = commandLine(out, err, Overview.askedFor(line));
         List<String> ours = MaelstromLine.translate(line, commandLine, warnings);
         err.flush();

@@ -26,9 +26,7 @@ import dev.glomers.runner.cli.single.LogsCommand;
 import dev.glomers.runner.cli.single.ReplayCommand;
 import dev.glomers.runner.cli.single.ShrinkCommand;
 import dev.glomers.runner.cli.single.TestCommand;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
@@ -88,17 +86,6 @@ final class Overview {
             ServeCommand.class,
             DoctorCommand.class);
 
-    /** Former names of commands, and what they are now. */
-    private static final Map<String, List<String>> FORMER = Map.of(
-            "explore", List.of("hunt"),
-            "export", List.of("query"),
-            "pack", List.of("clean", "--pack"),
-            "plan", List.of("run", "--dry-run"),
-            "prune", List.of("clean"),
-            "rm", List.of("clean", "--remove"),
-            "trim", List.of("clean", "--stores"),
-            "unpack", List.of("clean", "--unpack"));
-
     private static final String START = """
 
             Start with one of these commands:
@@ -120,15 +107,6 @@ final class Overview {
         return GROUPS.stream()
                 .<Class<?>>flatMap(group -> group.commands().stream())
                 .toList();
-    }
-
-    static List<String> current(List<String> argv) {
-        List<String> now = new ArrayList<>(argv);
-        if (!argv.isEmpty() && FORMER.containsKey(argv.get(0))) {
-            now.remove(0);
-            now.addAll(0, FORMER.getOrDefault(argv.get(0), List.of()));
-        }
-        return now;
     }
 
     /**

@@ -19,7 +19,7 @@ final class NodeStorageIT {
 
     @Test
     void aValidCellDoesNotKeepWhatItsNodePreallocated() {
-        Printed printed = Printed.by("run", PREALLOCATES, "--engine", "embedded", "--results", directory.toString());
+        Printed printed = Printed.by("run", PREALLOCATES, "--engine", "simulator", "--results", directory.toString());
         assertEquals(0, printed.exitCode(), printed::toString);
         assertTrue(Removal.bytes(directory) < 1 << 20, () -> Removal.bytes(directory) + " bytes");
     }

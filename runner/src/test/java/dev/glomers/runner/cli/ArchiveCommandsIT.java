@@ -125,7 +125,7 @@ final class ArchiveCommandsIT {
         run("whole", SampleCells.cell("a"));
         Files.writeString(broken.resolve("run.json"), "{");
 
-        for (Said said : List.of(glomers("list"), glomers("export", "--format=csv"))) {
+        for (Said said : List.of(glomers("list"), glomers("query", "--format=csv"))) {
             assertEquals(ExitCode.MET.code(), said.exitCode());
             assertEquals(2, said.out().lines().count(), said.out());
             assertTrue(said.err().startsWith("skipped: " + broken.resolve("run.json") + ": is truncated"), said.err());
@@ -164,7 +164,7 @@ final class ArchiveCommandsIT {
     void aRunThatIsNotThereIsBadInputThatNamesSomeThatAre() {
         Path run = run("trial", SampleCells.cell("a"));
 
-        for (String command : List.of("show", "rm")) {
+        for (String command : List.of("show", "report")) {
             Said said = glomers(command, "no/such");
             assertEquals(ExitCode.BAD_INPUT.code(), said.exitCode());
             assertEquals(
@@ -183,9 +183,11 @@ final class ArchiveCommandsIT {
         Files.writeString(cell.resolve("results.edn"), "{:valid? true}");
         String record = Files.readString(cell.resolve("cell.json"));
 
-        assertTrue(glomersTold("no\n", "trim", run.toString()).out().endsWith("Nothing was removed.%n".formatted()));
+        assertTrue(glomersTold("no\n", "clean", "--stores", run.toString())
+                .out()
+                .endsWith("Nothing was removed.%n".formatted()));
         assertTrue(Files.exists(history));
-        Said said = glomersTold("yes\n", "trim", run.toString());
+        Said said = glomersTold("yes\n", "clean", "--stores", run.toString());
 
         assertEquals(ExitCode.MET.code(), said.exitCode(), said.err());
         assertTrue(said.out().contains("Remove the stores of 1 run, 10 B permanently?"), said.out());
@@ -203,7 +205,7 @@ final class ArchiveCommandsIT {
         String ops = "0\t:invoke\t:read\tnil\n".repeat(5_000);
         Files.writeString(history, ops);
 
-        Said packed = glomers("pack", run.toString());
+        Said packed = glomers("clean", "--pack", run.toString());
 
         assertEquals(ExitCode.MET.code(), packed.exitCode(), packed.err());
         assertTrue(packed.out().startsWith("2 stores are packed: the stores of this run take "), packed.out());
@@ -211,14 +213,14 @@ final class ArchiveCommandsIT {
         String page = Files.readString(run.resolve("cells/a/cell.html"));
         assertTrue(page.contains("href=\"store/history.txt.gz\""), page);
         String name = "trial/" + run.getFileName();
-        assertTrue(page.contains("./glomers unpack " + name + " a"), page);
+        assertTrue(page.contains("./glomers clean --unpack " + name + " a"), page);
 
-        Said unpacked = glomers("unpack", name, "a");
+        Said unpacked = glomers("clean", "--unpack", name, "a");
         assertTrue(unpacked.out().startsWith("1 store is unpacked: "), unpacked.out());
         assertEquals(ops, Files.readString(history));
         assertTrue(Files.readString(run.resolve("cells/a/cell.html")).contains("href=\"store/history.txt\""));
 
-        Said unknown = glomers("unpack", run.toString(), "c");
+        Said unknown = glomers("clean", "--unpack", run.toString(), "c");
         assertEquals(ExitCode.BAD_INPUT.code(), unknown.exitCode());
         assertTrue(unknown.err().startsWith("c: found no such test in "), unknown.err());
     }
@@ -228,7 +230,7 @@ final class ArchiveCommandsIT {
     void rmLeavesAllThatWasNotAgreedTo(String answer) {
         Path run = run("trial", SampleCells.cell("a"));
 
-        Said said = glomersTold(answer, "rm", run.toString());
+        Said said = glomersTold(answer, "clean", "--remove", run.toString());
 
         assertEquals(ExitCode.MET.code(), said.exitCode());
         assertTrue(said.out().contains("Remove 1 run, "), said.out());
@@ -240,7 +242,7 @@ final class ArchiveCommandsIT {
     void rmWhereNobodyCanAnswerIsBadInput() {
         Path run = run("trial", SampleCells.cell("a"));
 
-        Said said = glomersTold("", "rm", run.toString());
+        Said said = glomersTold("", "clean", "--remove", run.toString());
 
         assertEquals(ExitCode.BAD_INPUT.code(), said.exitCode());
         assertTrue(said.err().contains("--yes"), said.err());
@@ -255,11 +257,13 @@ final class ArchiveCommandsIT {
 
         assertEquals(
                 ExitCode.MET.code(),
-                glomersTold("y\n", "rm", first.toString(), first.toString()).exitCode());
+                glomersTold("y\n", "clean", "--remove", first.toString(), first.toString())
+                        .exitCode());
         assertEquals(List.of(third, second), archive().runs().stream().sorted().toList());
         assertEquals(
                 ExitCode.MET.code(),
-                glomers("rm", "--yes", second.toString(), third.toString()).exitCode());
+                glomers("clean", "--remove", "--yes", second.toString(), third.toString())
+                        .exitCode());
         assertEquals(List.of(), archive().runs());
         assertFalse(Files.exists(archive().folder().resolve("trial")), "its experiment's folder is empty and stays");
     }
@@ -269,8 +273,13 @@ final class ArchiveCommandsIT {
         Path ended = run("trial", SampleCells.cell("a"));
         RunWriter writer = archive().startRun(SampleRuns.manifest("trial", "?", List.of()));
 
-        Said held = glomers("rm", "--yes", ended.toString(), writer.directory().toString());
-        Said missing = glomers("rm", "--yes", ended.toString(), "no/such");
+        Said held = glomers(
+                "clean",
+                "--remove",
+                "--yes",
+                ended.toString(),
+                writer.directory().toString());
+        Said missing = glomers("clean", "--remove", "--yes", ended.toString(), "no/such");
 
         assertEquals(ExitCode.BAD_INPUT.code(), held.exitCode());
         assertTrue(held.err().contains("found a run that process "), held.err());
@@ -288,20 +297,20 @@ final class ArchiveCommandsIT {
         Path single = run("other", SampleCells.cell("a"));
         RunWriter writer = archive().startRun(SampleRuns.manifest("trial", "?", List.of()));
 
-        Said asked = glomersTold("n\n", "prune", "--keep", "1");
+        Said asked = glomersTold("n\n", "clean", "--keep", "1");
         assertTrue(asked.out().contains("Remove 2 runs, "), asked.out());
         assertEquals(5, archive().runs().size());
 
         assertEquals(
                 ExitCode.MET.code(),
-                glomers("prune", "--keep", "2", "other", "--yes").exitCode());
+                glomers("clean", "--keep", "2", "other", "--yes").exitCode());
         assertEquals(5, archive().runs().size());
 
         Said dryRun = glomers("clean", "--keep", "1", "--yes", "--dry-run");
         assertTrue(dryRun.out().contains("Would remove 2 runs, "), dryRun.out());
         assertEquals(5, archive().runs().size());
 
-        Said removed = glomers("prune", "--keep", "1", "--yes");
+        Said removed = glomers("clean", "--keep", "1", "--yes");
         assertTrue(removed.out().contains(oldest.toString()) && removed.out().contains(older.toString()));
         assertEquals(
                 List.of(newer, writer.directory(), single).stream().sorted().toList(),
@@ -318,7 +327,7 @@ final class ArchiveCommandsIT {
                 ExitCode.MET.code(),
                 glomers("baseline", "set", baseline.toString()).exitCode());
 
-        Said removed = glomers("prune", "--keep", "1", "--yes");
+        Said removed = glomers("clean", "--keep", "1", "--yes");
         assertTrue(removed.out().contains(older.toString()), removed::toString);
         assertEquals(
                 List.of(baseline, newer).stream().sorted().toList(),
@@ -331,10 +340,10 @@ final class ArchiveCommandsIT {
         run("trial", SampleCells.cell("a"));
         assertEquals(
                 ExitCode.BAD_INPUT.code(),
-                glomers("prune", "--keep=" + keep, "--yes").exitCode());
+                glomers("clean", "--keep=" + keep, "--yes").exitCode());
         assertEquals(
                 ExitCode.BAD_INPUT.code(),
-                glomers("prune", "--keep=1", "--yes", "no-such").exitCode());
+                glomers("clean", "--keep=1", "--yes", "no-such").exitCode());
         assertEquals(1, archive().runs().size());
     }
 
@@ -348,7 +357,7 @@ final class ArchiveCommandsIT {
         Locale before = Locale.getDefault();
         try {
             Locale.setDefault(Locale.forLanguageTag(locale));
-            Said said = glomers("export", "--format", "csv", "--output", file.toString());
+            Said said = glomers("query", "--format", "csv", "--output", file.toString());
             assertEquals("Wrote 10 tests to " + file + System.lineSeparator(), said.out());
         } finally {
             Locale.setDefault(before);
@@ -386,7 +395,7 @@ final class ArchiveCommandsIT {
         run("trial", SampleCells.cell("a").with(Map.of("mood", SampleRuns.HOSTILE)));
 
         JsonNode cells =
-                new JsonMapper().readTree(glomers("export", "--format=json").out());
+                new JsonMapper().readTree(glomers("query", "--format=json").out());
 
         assertEquals(33, cells.size());
         JsonNode hostile = cells.valueStream()
@@ -402,18 +411,18 @@ final class ArchiveCommandsIT {
 
     @Test
     void anEmptyArchiveExportsAsATableWithoutRows() {
-        assertEquals(1, glomers("export", "--format=csv").out().lines().count());
+        assertEquals(1, glomers("query", "--format=csv").out().lines().count());
         assertEquals(
                 0,
                 new JsonMapper()
-                        .readTree(glomers("export", "--format=json").out())
+                        .readTree(glomers("query", "--format=json").out())
                         .size());
     }
 
     @Test
     void aFileThatCantBeWrittenIsBadInput() {
         Said said = glomers(
-                "export",
+                "query",
                 "--format=csv",
                 "--output",
                 folder.resolve("no/such/file").toString());

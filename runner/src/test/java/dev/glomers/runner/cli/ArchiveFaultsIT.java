@@ -48,7 +48,7 @@ final class ArchiveFaultsIT {
 
     private Said run(String... options) throws IOException {
         Path file = Files.writeString(folder.resolve("trial.yaml"), EXPERIMENT);
-        List<String> line = new ArrayList<>(List.of("run", file.toString(), "--verbose", "--engine", "embedded"));
+        List<String> line = new ArrayList<>(List.of("run", file.toString(), "--verbose", "--engine", "simulator"));
         line.addAll(List.of("--results", results().toString()));
         line.addAll(List.of(options));
         StringWriter out = new StringWriter();

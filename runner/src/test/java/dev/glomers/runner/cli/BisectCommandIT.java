@@ -82,7 +82,7 @@ final class BisectCommandIT {
                 command,
                 folder.resolve("mine.yaml").toString(),
                 "--engine",
-                "embedded",
+                "simulator",
                 "--results",
                 results.toString()));
         line.addAll(List.of(more));

@@ -22,7 +22,7 @@ final class CellSelectionTest {
                 options: {time-limit: 1}
                 matrix: {rate: [1, 2], latency: [0, 10]}
                 """);
-        return Printed.by("plan", file.toString(), "--engine", "embedded", "--only", only);
+        return Printed.by("run", "--dry-run", file.toString(), "--engine", "simulator", "--only", only);
     }
 
     private List<String> picked(String only) throws IOException {

@@ -116,8 +116,7 @@ final class CommandsInDocumentsIT {
     private void readByItsProgram(String program, List<String> arguments) {
         if (program.equals("glomers")) {
             PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
-            Main.commandLine(nowhere, nowhere)
-                    .parseArgs(Overview.current(arguments).toArray(String[]::new));
+            Main.commandLine(nowhere, nowhere).parseArgs(arguments.toArray(String[]::new));
             return;
         }
         List<String> line = new ArrayList<>(arguments);

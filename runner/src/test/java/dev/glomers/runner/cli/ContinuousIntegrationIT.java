@@ -316,7 +316,7 @@ final class ContinuousIntegrationIT {
                 node: echo
                 options: {node-count: 1, time-limit: 1}
                 """);
-        List<String> line = new ArrayList<>(List.of("run", experiment.toString(), "--engine", "embedded"));
+        List<String> line = new ArrayList<>(List.of("run", experiment.toString(), "--engine", "simulator"));
         for (String option : List.of("--results", "--junit", "--summary")) {
             line.addAll(List.of(option, folder.resolve("left" + option).toString()));
         }

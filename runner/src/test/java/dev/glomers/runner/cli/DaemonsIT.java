@@ -206,7 +206,7 @@ final class DaemonsIT {
         String node = folder.resolve("node.sh").toString();
         try (FakeDaemon daemon = FakeDaemon.onLoopback().start()) {
             Map<String, String> full = Map.of("DOCKER_HOST", daemon.host(), "MAELSTROM_HOME", folder.toString());
-            for (String line : List.of("run", "plan --engine auto --node " + node, "hunt --seeds 1")) {
+            for (String line : List.of("run", "run --dry-run --engine auto --node " + node, "hunt --seeds 1")) {
                 String[] words = (line + " " + experiment).split(" ");
 
                 String output = glomers(full, words).output();
@@ -326,8 +326,13 @@ final class DaemonsIT {
                 .with("NCPU", 77)
                 .with("MemTotal", 77L << 30)
                 .start()) {
-            Ended plan =
-                    glomers(Map.of("DOCKER_HOST", daemon.host()), "plan", experiment.toString(), "--engine", "docker");
+            Ended plan = glomers(
+                    Map.of("DOCKER_HOST", daemon.host()),
+                    "run",
+                    "--dry-run",
+                    experiment.toString(),
+                    "--engine",
+                    "docker");
 
             assertTrue(plan.output().contains("because each needs 2 of the 77 cores."), plan.output());
         }

@@ -31,7 +31,7 @@ final class DoubtsTest {
             """);
         Path results = folder.resolve("results");
 
-        Printed run = Printed.by("run", file.toString(), "--engine", "embedded", "--results", results.toString());
+        Printed run = Printed.by("run", file.toString(), "--engine", "simulator", "--results", results.toString());
 
         assertEquals(
                 "! " + file

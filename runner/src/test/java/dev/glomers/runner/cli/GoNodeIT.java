@@ -40,7 +40,7 @@ final class GoNodeIT {
                         "--node",
                         node,
                         "--engine",
-                        "embedded",
+                        "simulator",
                         "--results",
                         folder.resolve("results").toString());
         String said = out.toString();

@@ -162,7 +162,7 @@ final class HarnessAbilitiesTest {
         Path file = Files.writeString(directory.resolve("x.yaml"), START + "options: {nemesis: kill}\n");
         StringWriter err = new StringWriter();
         int exitCode = Main.run(
-                List.of("run", file.toString(), "--engine", "embedded", "--dry-run"),
+                List.of("run", file.toString(), "--engine", "simulator", "--dry-run"),
                 new PrintWriter(new StringWriter()),
                 new PrintWriter(err, true));
         assertEquals(0, exitCode, err::toString);

@@ -202,7 +202,9 @@ final class HuntCommandIT {
         assertTrue(Printed.by("show", hunt.group(), "--results", results).out().contains("Tried: 5 tests"));
         assertTrue(Files.readString(folder.resolve("results/index.html")).contains(hunt.group()));
         assertEquals(
-                0, Printed.by("rm", "--yes", hunt.group(), "--results", results).exitCode());
+                0,
+                Printed.by("clean", "--remove", "--yes", hunt.group(), "--results", results)
+                        .exitCode());
         assertEquals(
                 "No runs in", Printed.by("list", "--results", results).out().substring(0, 10));
     }

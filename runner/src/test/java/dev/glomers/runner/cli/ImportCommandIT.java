@@ -305,7 +305,7 @@ final class ImportCommandIT {
         assertFalse(Files.exists(first.resolve("jepsen.log")));
 
         assertTrue(take(project, first).out().contains(" has already"));
-        take(project, "--as=again");
+        take(project, "--experiment=again");
 
         assertEquals(runs().get(1).cells(), runs().get(0).cells());
     }
@@ -315,7 +315,7 @@ final class ImportCommandIT {
         Path first = store(project, FIRST, "a", "true");
         Path copy = store(folder.resolve("backup"), FIRST, "a", "true");
 
-        Printed printed = take(first, copy, Files.createSymbolicLink(folder.resolve("latest"), first), "--as=all");
+        Printed printed = take(first, copy, Files.createSymbolicLink(folder.resolve("latest"), first), "--experiment=all");
 
         assertTrue(printed.out().contains(copy.toRealPath() + ": is the same as " + first.toRealPath()), printed.out());
         assertEquals(1, onlyRun().cells().size());
@@ -400,7 +400,7 @@ final class ImportCommandIT {
         store(project, FIRST, "a", "true");
         Path idle = Files.createDirectories(folder.resolve("carol/store"));
 
-        Printed printed = take(idle, project, "--as=class");
+        Printed printed = take(idle, project, "--experiment=class");
 
         assertEquals(ExitCode.MET.code(), printed.exitCode(), printed.err());
         assertTrue(printed.out().contains("skipped: " + idle + ": found no test by Maelstrom in it"), printed.out());
@@ -411,7 +411,7 @@ final class ImportCommandIT {
     void aDryRunWritesNothing() throws IOException {
         store(project, FIRST, "a", "true");
 
-        Printed printed = take(project, "--dry-run", "--as=old");
+        Printed printed = take(project, "--dry-run", "--experiment=old");
 
         assertTrue(printed.out().contains(FIRST + "  maelstrom 0.2.4"), printed.out());
         assertTrue(printed.out().contains("Would import 1 test as old."), printed.out());
@@ -427,7 +427,7 @@ final class ImportCommandIT {
             assertTrue(printed.err().startsWith(nothing + ": found no"), printed.err());
             assertTrue(printed.err().contains("    expected a "), printed.err());
         }
-        assertTrue(take(project, "--as=../x").err().startsWith("--experiment: found \"../x\""));
+        assertTrue(take(project, "--experiment=../x").err().startsWith("--experiment: found \"../x\""));
         assertFalse(Files.exists(folder.resolve("archive")));
     }
 
@@ -527,7 +527,7 @@ final class ImportCommandIT {
         assertEquals(CellStatus.VALID, onlyRun().cells().get(0).status());
         byte[] bytes = Files.readAllBytes(compressed);
         Files.write(compressed, Arrays.copyOf(bytes, bytes.length - 20));
-        Printed cut = take(compressed, "--as=cut");
+        Printed cut = take(compressed, "--experiment=cut");
         assertTrue((cut.out() + cut.err()).contains("packed: is cut off or damaged ("), cut.err());
     }
 

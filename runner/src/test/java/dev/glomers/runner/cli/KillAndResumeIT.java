@@ -121,7 +121,7 @@ final class KillAndResumeIT {
                 "run",
                 file.toString(),
                 "--engine",
-                "embedded",
+                "simulator",
                 "--results",
                 results.toString(),
                 "--resume=auto");

@@ -55,7 +55,7 @@ final class MergeCommandIT {
     private Printed runOf(String experiment, String archive, String... flags) throws IOException {
         Path file = Files.writeString(folder.resolve("parts.yaml"), experiment);
         List<String> line =
-                new ArrayList<>(List.of("run", file.toString(), "--engine=embedded", "--results=" + archive(archive)));
+                new ArrayList<>(List.of("run", file.toString(), "--engine=simulator", "--results=" + archive(archive)));
         line.addAll(List.of(flags));
         return Printed.by(line);
     }

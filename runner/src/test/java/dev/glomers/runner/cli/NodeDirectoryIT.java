@@ -73,7 +73,7 @@ final class NodeDirectoryIT {
         List<String> line = new ArrayList<>(List.of("run", "../experiments/gossip-glomers.yaml"));
         line.addAll(mode);
         line.addAll(List.of("--results", folder.resolve(".results").toString()));
-        line.addAll(List.of("--engine", "embedded", "--node", folder.toString()));
+        line.addAll(List.of("--engine", "simulator", "--node", folder.toString()));
         line.addAll(List.of(flags));
         StringWriter out = new StringWriter();
         return new Said(Main.run(Printed.verbose(line), new PrintWriter(out), new PrintWriter(out)), out.toString());

@@ -107,7 +107,7 @@ final class NodeFaultsIT {
                         "run",
                         file.toString(),
                         "--engine",
-                        "embedded",
+                        "simulator",
                         "--clock",
                         "real",
                         "--jobs",

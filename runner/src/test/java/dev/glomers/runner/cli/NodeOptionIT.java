@@ -37,7 +37,7 @@ final class NodeOptionIT {
     }
 
     private Said plan(String... flags) {
-        List<String> line = new ArrayList<>(List.of("plan", SUITE, "--engine", "embedded"));
+        List<String> line = new ArrayList<>(List.of("run", "--dry-run", SUITE, "--engine", "simulator"));
         line.addAll(Arrays.asList(flags));
         return glomers(line.toArray(String[]::new));
     }
@@ -69,7 +69,7 @@ final class NodeOptionIT {
                 "run",
                 suite.toString(),
                 "--engine",
-                "embedded",
+                "simulator",
                 "--node",
                 "1=" + echo(),
                 "--results",
@@ -159,7 +159,7 @@ final class NodeOptionIT {
                 options: {node-count: 1, time-limit: 1}
                 nodes: {alice: {command: ./node.py, env: {MODE: fast}}}
                 """);
-        Said said = glomers("run", suite.toString(), "--engine=embedded", "--results=" + folder.resolve("results"));
+        Said said = glomers("run", suite.toString(), "--engine=simulator", "--results=" + folder.resolve("results"));
         assertTrue(said.text().contains("node.py can't run as it is: it has no #! line"), said.text());
     }
 
@@ -188,7 +188,7 @@ final class NodeOptionIT {
                 "run",
                 suite.toString(),
                 "--engine",
-                "embedded",
+                "simulator",
                 "--node",
                 "1=" + folder.resolve("all") + " echo 'me'",
                 "--node=2=bash " + echo(),

@@ -65,7 +65,7 @@ final class NodesCommandIT {
                   dan: {challenges: {1: echo}}
                 cases: [{name: 1-echo}, {name: 2-echo}]
                 """);
-        List<String> line = new ArrayList<>(List.of(command, file.toString(), "--engine", "embedded"));
+        List<String> line = new ArrayList<>(List.of(command, file.toString(), "--engine", "simulator"));
         line.addAll(List.of(more));
         return Printed.by(line);
     }
@@ -106,7 +106,7 @@ final class NodesCommandIT {
 
     @Test
     void aPlanShowsNodesAndBuilds() throws IOException {
-        String said = glomers("plan").out();
+        String said = glomers("run", "--dry-run").out();
         assertTrue(said.contains("Before them, carol is built: echo no compiler; exit 1"), said);
         assertTrue(said.contains("2-echo,node=dan  not-handed-in\n    dan has nothing for 2-echo, only for 1."), said);
     }
@@ -114,14 +114,15 @@ final class NodesCommandIT {
     @Test
     void anHuntRunAndANodeOfTheCommandLineRefuseInOneLine() throws IOException {
         Printed explored =
-                Printed.by("explore", file("nodes: {dan: {challenges: {1: echo}}}\ncases: [{name: 1}, {name: 2}]"));
+                Printed.by("hunt", file("nodes: {dan: {challenges: {1: echo}}}\ncases: [{name: 1}, {name: 2}]"));
         assertEquals(ExitCode.BAD_INPUT.code(), explored.exitCode());
         assertTrue(explored.err().contains("found no node for the configuration 2,node=dan"), explored.err());
         Printed own = Printed.by(
-                "plan",
+                "run",
+                "--dry-run",
                 file("nodes: {dan: echo}"),
                 "--engine",
-                "embedded",
+                "simulator",
                 "--node",
                 NODES.resolve("echo.sh").toString());
         assertEquals(ExitCode.BAD_INPUT.code(), own.exitCode());
@@ -147,12 +148,12 @@ final class NodesCommandIT {
                 + "nodes: {old: {git: HEAD~1, build: mv echo.sh e.sh, cwd: in/bob & co, command: ./e.sh}}");
         String before = git("status", "--porcelain", "--ignored");
 
-        Printed said = Printed.by("run", file, "--engine", "embedded", "--results", elsewhere.toString());
+        Printed said = Printed.by("run", file, "--engine", "simulator", "--results", elsewhere.toString());
         assertEquals(ExitCode.MET.code(), said.exitCode(), said.out() + said.err());
         Run run = Archive.read(Archive.open(elsewhere).runsOf("y").get(0));
         assertEquals(commit, run.manifest().provenance().get("node old-commit"));
         assertEquals(before, git("status", "--porcelain", "--ignored"));
-        Printed unknown = Printed.by("plan", file("nodes: {old: {git: HEAD~7, command: ./e.sh}}"));
+        Printed unknown = Printed.by("run", "--dry-run", file("nodes: {old: {git: HEAD~7, command: ./e.sh}}"));
         assertTrue(
                 unknown.err()
                         .contains("nodes.old.git: found \"HEAD~7\", which git does not know; git log --oneline lists"),

@@ -200,7 +200,7 @@ final class OneVerdictIT {
 
     /** Returns the cell's explanation. */
     private String run() throws Exception {
-        Printed printed = glomers.run(List.of("run", "counter.yaml", "--engine", "embedded", "--seed", "1"));
+        Printed printed = glomers.run(List.of("run", "counter.yaml", "--engine", "simulator", "--seed", "1"));
         List<Path> runs = find("run.json");
         assertEquals(1, runs.size(), printed::toString);
         CellRecord cell = Archive.read(runs.get(0).resolveSibling("")).cells().get(0);

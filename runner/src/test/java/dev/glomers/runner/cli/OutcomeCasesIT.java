@@ -60,7 +60,7 @@ final class OutcomeCasesIT {
     private String stoppedAt(String text, String... arguments) throws IOException, InterruptedException {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         List<String> line = new ArrayList<>(List.of(java, "-cp", System.getProperty("java.class.path")));
-        line.addAll(List.of(Main.class.getName(), "run", "--verbose", "--engine=embedded", results()));
+        line.addAll(List.of(Main.class.getName(), "run", "--verbose", "--engine=simulator", results()));
         line.addAll(List.of(arguments));
         Process glomers = new ProcessBuilder(line).redirectErrorStream(true).start();
         try (BufferedReader screen = glomers.inputReader()) {
@@ -77,7 +77,7 @@ final class OutcomeCasesIT {
         needs(Need.VIRTUAL_TIME, Need.PYTHON);
 
         Printed printed =
-                Printed.by("run", kills("chatty, fragile", 20, 6), "--seed=7", "--engine=embedded", results());
+                Printed.by("run", kills("chatty, fragile", 20, 6), "--seed=7", "--engine=simulator", results());
 
         Run run = onlyRun();
         long failed = run.count(Outcome.FAILED);
@@ -102,7 +102,8 @@ final class OutcomeCasesIT {
     void aTestThatIsTooShortToProveANodeDeadNamesThatNode() throws IOException {
         needs(Need.VIRTUAL_TIME, Need.PYTHON);
 
-        Printed printed = Printed.by("run", kills("chatty, doomed", 12, 1), "--seed=7", "--engine=embedded", results());
+        Printed printed =
+                Printed.by("run", kills("chatty, doomed", 12, 1), "--seed=7", "--engine=simulator", results());
 
         CellRecord cell = onlyRun().cells().get(1);
         assertEquals(Outcome.UNDECIDED, cell.outcome(), printed::toString);

@@ -51,24 +51,6 @@ class OverviewTest {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "explore, hunt",
-        "export, query",
-        "pack, clean",
-        "plan, run",
-        "prune, clean",
-        "rm, clean",
-        "trim, clean",
-        "unpack, clean"
-    })
-    void formerNamesOfCommandsStillWorkButAreNotListed(String former, String now) {
-        Printed help = Printed.by(former, "--help");
-        assertEquals(0, help.exitCode(), help::toString);
-        assertEquals(Printed.by(now, "--help").out(), help.out());
-        assertFalse(Printed.by("help", "all").out().contains("\n  " + former + " "));
-    }
-
     @Test
     void theScriptOfTheShellLeavesTheOptionsOfTheUserAlone() {
         String script = Printed.by("completion", "zsh").out();

@@ -16,7 +16,7 @@ public record Printed(int exitCode, String out, String err) {
     public static List<String> verbose(List<String> line) {
         List<String> words = new ArrayList<>(line);
         if (line.size() > 1
-                && List.of("run", "hunt", "explore").contains(line.get(0))
+                && List.of("run", "hunt").contains(line.get(0))
                 && line.stream().noneMatch(word -> word.startsWith("--verbose"))) {
             words.add(1, "--verbose");
         }

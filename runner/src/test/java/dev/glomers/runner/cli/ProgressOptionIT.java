@@ -45,7 +45,7 @@ final class ProgressOptionIT {
         List<String> line =
                 new ArrayList<>(List.of("run", folder.resolve("trial.yaml").toString()));
         line.addAll(List.of(
-                "--engine", "embedded", "--results", folder.resolve("results").toString()));
+                "--engine", "simulator", "--results", folder.resolve("results").toString()));
         line.addAll(List.of(options));
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();

@@ -37,11 +37,8 @@ class ReleasedFlagsTest {
 
     private static Optional<CommandLine> find(List<String> words) {
         Optional<CommandLine> command = Optional.of(words.get(0).equals("bench") ? BENCH : GLOMERS);
-        for (String word : Overview.current(words.subList(1, words.size()))) {
-            // A former command may now be the flag of another one.
-            command = word.startsWith("-")
-                    ? command.filter(parent -> parent.getCommandSpec().findOption(word) != null)
-                    : command.map(parent -> parent.getSubcommands().get(word));
+        for (String word : words.subList(1, words.size())) {
+            command = command.map(parent -> parent.getSubcommands().get(word));
         }
         return command;
     }

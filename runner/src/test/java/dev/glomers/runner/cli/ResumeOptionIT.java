@@ -46,7 +46,7 @@ final class ResumeOptionIT {
     private Printed run(String... options) {
         List<String> line = new ArrayList<>(List.of("run"));
         line.addAll(List.of(options));
-        line.addAll(List.of(file.toString(), "--engine", "embedded"));
+        line.addAll(List.of(file.toString(), "--engine", "simulator"));
         line.addAll(List.of("--results", archive().folder().toString()));
         return Printed.by(line);
     }

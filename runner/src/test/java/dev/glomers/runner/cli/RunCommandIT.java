@@ -45,7 +45,6 @@ final class RunCommandIT {
                 "--fresh",
                 "--retries 3",
                 "--fail-disturbed",
-                "--judge-disturbed",
                 "--no-pack",
                 "--log-format json",
                 "--verbose",
@@ -55,7 +54,7 @@ final class RunCommandIT {
     void aDryRunTakesEachOfThem(String flags) throws IOException {
         for (boolean isInFront : new boolean[] {true, false}) {
             String line = isInFront ? flags + " " + file() : file() + " " + flags;
-            Printed plan = Printed.by(("run --dry-run --engine embedded " + line).split(" ", -1));
+            Printed plan = Printed.by(("run --dry-run --engine simulator " + line).split(" ", -1));
             assertEquals(ExitCode.MET.code(), plan.exitCode(), plan::toString);
             assertTrue(plan.out().contains(" on the simulator "), plan::toString);
         }
@@ -71,7 +70,8 @@ final class RunCommandIT {
     @CsvSource({"--no-pack, false", "--fresh, true"})
     void storesOfValidCellsArePackedUnlessTheUserSaysNo(String flag, boolean arePacked) throws IOException {
         String results = folder.resolve("results").toString();
-        Printed run = Printed.by("run", file(), "--only", "seed=1", "--engine", "embedded", "--results", results, flag);
+        Printed run =
+                Printed.by("run", file(), "--only", "seed=1", "--engine", "simulator", "--results", results, flag);
         assertEquals(ExitCode.MET.code(), run.exitCode(), run::toString);
         try (Stream<Path> files = Files.walk(Path.of(results))) {
             assertEquals(arePacked, files.anyMatch(file -> file.toString().endsWith(".gz")));
@@ -80,16 +80,16 @@ final class RunCommandIT {
 
     @Test
     void fewerJobsTakeLonger() throws IOException {
-        Printed one = Printed.by("plan", file(), "--engine", "embedded", "-j", "1");
-        Printed eight = Printed.by("plan", file(), "--engine", "embedded", "-j", "8");
+        Printed one = Printed.by("run", "--dry-run", file(), "--engine", "simulator", "-j", "1");
+        Printed eight = Printed.by("run", "--dry-run", file(), "--engine", "simulator", "-j", "8");
         assertTrue(one.out().contains("With --jobs, one test runs at a time."), one::toString);
         assertTrue(eight.out().contains("With --jobs, 8 tests run at a time."), eight::toString);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"plan", "run"})
-    void theFormerPlanRefusesWhatRunRefuses(String command) throws IOException {
-        Printed printed = Printed.by(command, file(), "--jobs", "0");
+    @ValueSource(strings = {"--dry-run", "--fresh"})
+    void aDryRunRefusesWhatARunRefuses(String flag) throws IOException {
+        Printed printed = Printed.by("run", file(), flag, "--jobs", "0");
         assertEquals(ExitCode.BAD_INPUT.code(), printed.exitCode());
         assertEquals("--jobs: found 0; expected 1 or more%n".formatted(), printed.err());
     }

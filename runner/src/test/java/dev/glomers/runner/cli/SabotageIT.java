@@ -71,7 +71,7 @@ final class SabotageIT {
 
     private static final String KNOWN = "known-failures.yaml";
     private static final String TEST = "test counter.yaml --seed 1";
-    private static final String RUN = "run counter.yaml --engine embedded --seed 1";
+    private static final String RUN = "run counter.yaml --engine simulator --seed 1";
     private static final String HUNT = "hunt counter.yaml --seeds 1 --hunt seeds --jobs 1 --no-shrink";
 
     /** A counter on one node. */
@@ -223,8 +223,8 @@ final class SabotageIT {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             test counter.yaml --cell nothing
-            run counter.yaml --engine embedded --only nothing
-            run counter.yaml --engine embedded --repeats 0
+            run counter.yaml --engine simulator --only nothing
+            run counter.yaml --engine simulator --repeats 0
             hunt counter.yaml --seeds 1 --only nothing
             hunt counter.yaml --seeds 0
             hunt counter.yaml --budget 0s

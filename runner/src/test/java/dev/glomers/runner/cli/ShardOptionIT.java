@@ -44,9 +44,9 @@ final class ShardOptionIT {
     void aShardThatIsJudgedAtTheMergeSucceedsWhateverItFound() throws IOException {
         assertEquals(
                 ExitCode.MISSED.code(),
-                shard("run", WRONG, "1/2", "--engine=embedded").exitCode());
+                shard("run", WRONG, "1/2", "--engine=simulator").exitCode());
         for (String shard : List.of("1/2", "2/2")) {
-            Printed printed = shard("run", WRONG, shard, "--engine=embedded", "--judge-at-merge");
+            Printed printed = shard("run", WRONG, shard, "--engine=simulator", "--judge-at-merge");
             assertEquals(ExitCode.MET.code(), printed.exitCode(), printed.err());
         }
 
@@ -57,10 +57,10 @@ final class ShardOptionIT {
     void aHuntIsJudgedAtTheMergeToo() throws IOException {
         assertEquals(
                 ExitCode.MISSED.code(),
-                shard("explore", WRONG, "1/1", "--seeds=1", "--no-shrink").exitCode());
+                shard("hunt", WRONG, "1/1", "--seeds=1", "--no-shrink").exitCode());
         assertEquals(
                 ExitCode.MET.code(),
-                shard("explore", WRONG, "1/1", "--seeds=1", "--no-shrink", "--judge-at-merge")
+                shard("hunt", WRONG, "1/1", "--seeds=1", "--no-shrink", "--judge-at-merge")
                         .exitCode());
     }
 
@@ -72,7 +72,7 @@ final class ShardOptionIT {
 
     @Test
     void aRunThatIsNotDividedIsJudgedAtOnce() throws IOException {
-        shard("run", WRONG, "1/2", "--engine=embedded");
+        shard("run", WRONG, "1/2", "--engine=simulator");
         Printed printed = Printed.by("run", folder.resolve("parts.yaml").toString(), "--judge-at-merge");
         assertEquals(ExitCode.BAD_INPUT.code(), printed.exitCode());
         assertTrue(printed.err().contains("--judge-at-merge: found no --shard beside it"), printed.err());
@@ -81,8 +81,8 @@ final class ShardOptionIT {
     /** As the indices of a Kubernetes job do. */
     @Test
     void shardsMayCountFromZero() throws IOException {
-        shard("run", "{verdict: valid}", "0/2", "--engine=embedded");
-        shard("run", "{verdict: valid}", "1/2", "--engine=embedded");
+        shard("run", "{verdict: valid}", "0/2", "--engine=simulator");
+        shard("run", "{verdict: valid}", "1/2", "--engine=simulator");
 
         Printed merged = merge();
 
@@ -92,7 +92,7 @@ final class ShardOptionIT {
 
     @Test
     void aMergeFailsAsTheRunWouldIfAnEngineFailed() throws IOException {
-        shard("run", "{verdict: valid}", "1/1", "--engine=embedded");
+        shard("run", "{verdict: valid}", "1/1", "--engine=simulator");
         Path run = Archive.runsBelow(folder.resolve("shards")).get(0);
         String id = Archive.read(run).cells().get(0).id();
         Path cell = run.resolve("cells").resolve(id).resolve("cell.json");

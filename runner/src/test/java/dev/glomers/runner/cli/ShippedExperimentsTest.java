@@ -89,7 +89,7 @@ final class ShippedExperimentsTest {
 
     @Test
     void anExperimentIsFoundByItsNameFromAnyFolder() {
-        Printed printed = Printed.by("plan", "gossip-glomers", "--only", "1", "--engine", "embedded");
+        Printed printed = Printed.by("run", "--dry-run", "gossip-glomers", "--only", "1", "--engine", "simulator");
         assertEquals(0, printed.exitCode(), printed::toString);
         assertTrue(printed.out().startsWith("1-echo  about "), printed::toString);
     }
@@ -112,7 +112,7 @@ final class ShippedExperimentsTest {
         "'', 'EXPERIMENT: found an empty string; name an experiment, such as gossip-glomers'"
     })
     void badInputIsExitCodeTwoWithoutAStackTrace(String written, String first) {
-        Printed printed = Printed.by("plan", written, "--engine", "embedded");
+        Printed printed = Printed.by("run", "--dry-run", written, "--engine", "simulator");
         assertEquals(ExitCode.BAD_INPUT.code(), printed.exitCode());
         assertEquals(first, printed.err().lines().findFirst().orElse(""));
         assertFalse(printed.err().contains("\tat "), printed::toString);

@@ -96,7 +96,7 @@ final class LanguagesIT {
                 """.formatted(NODES.resolve("echo.py")));
         Path results = folder.resolve("results, on macOS");
 
-        Command.Ended ended = Command.glomers("run", file.toString(), "--engine", "embedded", "--image", TAG)
+        Command.Ended ended = Command.glomers("run", file.toString(), "--engine", "simulator", "--image", TAG)
                 .with("GLOMERS_RESULTS", results.toString())
                 .with("JDK_JAVA_OPTIONS", "\"-Dos.name=Mac OS X\"")
                 .run()

@@ -116,7 +116,7 @@ final class ReproductionIT {
     void theLineReproducesACellOfTheBench() throws Exception {
         Files.writeString(mine.resolve("echo.yaml"), ECHO + "node: echo\nrepeats: 2\n");
 
-        glomers("--engine", "embedded", "--image", BenchImage.name()).expect(0);
+        glomers("--engine", "simulator", "--image", BenchImage.name()).expect(0);
 
         Run run = run(mine);
         assertEquals(history(run), history(paste(run, 0)));

@@ -43,7 +43,7 @@ class ReleasedArchivesIT {
 
         glomers("list");
         Path output = folder.resolve("output.csv");
-        glomers("export", "--format", "csv", "--output", output.toString());
+        glomers("query", "--format", "csv", "--output", output.toString());
         compareTables(expected.resolve("export.csv"), output);
         for (String view : List.of("cells", "runs")) {
             glomers("query", "select * from " + view, "--format", "csv", "--output", output.toString());
@@ -51,7 +51,7 @@ class ReleasedArchivesIT {
         }
 
         Path json = folder.resolve("output.json");
-        glomers("export", "--format", "json", "--output", json.toString());
+        glomers("query", "--format", "json", "--output", json.toString());
         JsonMapper mapper = JsonMapper.shared();
         compareJson("export.json", mapper.readTree(expected.resolve("export.json")), mapper.readTree(json));
 

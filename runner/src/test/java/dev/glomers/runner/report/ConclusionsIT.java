@@ -21,7 +21,7 @@ final class ConclusionsIT {
     private Printed run(String experiment) {
         String file = "src/test/resources/verdicts/" + experiment;
         Printed printed =
-                Printed.by("run", file, "--seed", "7", "--engine", "embedded", "--results", results.toString());
+                Printed.by("run", file, "--seed", "7", "--engine", "simulator", "--results", results.toString());
         assertEquals(0, printed.exitCode(), printed::toString);
         return printed;
     }
@@ -54,7 +54,7 @@ final class ConclusionsIT {
                 node: {program: g-counter}
                 options: {node-count: 1, time-limit: 1, rate: 0}
                 """);
-        Printed printed = Printed.by("run", file.toString(), "--engine", "embedded", "--results", results.toString());
+        Printed printed = Printed.by("run", file.toString(), "--engine", "simulator", "--results", results.toString());
         String warning = "found a rate of 0";
         assertTrue(printed.err().contains(warning), printed::toString);
         assertTrue(read("report.html").contains(warning));

@@ -41,7 +41,7 @@ final class FaultCasesIT {
     private Path run(String experiment) throws IOException {
         Path file = Files.writeString(directory.resolve("x.yaml"), experiment);
         Path results = directory.resolve("results");
-        Printed printed = Printed.by("run", file.toString(), "--engine", "embedded", "--results", results.toString());
+        Printed printed = Printed.by("run", file.toString(), "--engine", "simulator", "--results", results.toString());
         assertEquals(1, printed.exitCode(), printed::toString);
         return Archive.open(results).runs().get(0);
     }

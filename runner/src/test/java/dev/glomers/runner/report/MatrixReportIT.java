@@ -25,7 +25,7 @@ final class MatrixReportIT {
     @Test
     void theConditionsOfOneProgramAreExplainedAndNotRanked() throws IOException {
         Printed printed =
-                Printed.by("run", MATRIX, "--seed", "7", "--engine", "embedded", "--results", results.toString());
+                Printed.by("run", MATRIX, "--seed", "7", "--engine", "simulator", "--results", results.toString());
         assertEquals(0, printed.exitCode(), printed::toString);
         Path run = Archive.open(results).runs().get(0);
         String markdown = Files.readString(run.resolve("report.md"));

@@ -18,9 +18,6 @@ public interface Hunt {
     /** Also changes the options for each test, and aims the faults. */
     Hunt SWARM = new Swarm();
 
-    /** The same as {@link #SWARM}, which now includes the aimed faults of earlier releases. */
-    Hunt AIMED = SWARM;
-
     /**
      * Chooses the options of a test. They determine the whole test, so that flags can replay it.
      *
@@ -29,12 +26,11 @@ public interface Hunt {
      */
     TestPlan play(TestPlan usual, long number);
 
-    /** The hunts {@code seeds} and {@code swarm} with its alias {@code aimed}, and one for each technique of a swarm. */
+    /** The hunts {@code seeds} and {@code swarm}, and one for each technique of a swarm. */
     static SortedMap<String, Hunt> byName() {
         SortedMap<String, Hunt> hunts = new TreeMap<>();
         hunts.put("seeds", SEEDS);
         hunts.put("swarm", SWARM);
-        hunts.put("aimed", AIMED);
         for (HuntTechnique technique : HuntTechnique.values()) {
             hunts.put(technique.name().toLowerCase(Locale.ROOT).replace('_', '-'), technique);
         }

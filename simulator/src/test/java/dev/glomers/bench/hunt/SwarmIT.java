@@ -81,11 +81,10 @@ class SwarmIT {
     }
 
     @Test
-    void oneTestInFourHasEpisodesAndAimedIsAnotherNameOfTheSwarm() {
+    void oneTestInFourHasEpisodes() {
         for (long number = 1; number <= 40; number++) {
             List<String> flags = run("swarm", number);
             assertEquals(number % 4 == 3, flags.contains("episodes"), flags::toString);
-            assertEquals(flags, run("aimed", number));
         }
     }
 

@@ -47,7 +47,8 @@ public record HuntManifest(
 
     public HuntManifest {
         Objects.requireNonNull(run);
-        Objects.requireNonNull(method);
+        // Releases up to 1.8 also stored the swarm under this name.
+        method = method.equals("aimed") ? "swarm" : method;
         Objects.requireNonNull(spent);
         Objects.requireNonNull(scope);
         known = List.copyOf(known);

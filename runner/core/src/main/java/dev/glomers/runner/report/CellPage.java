@@ -205,6 +205,6 @@ public record CellPage(
         String name = run.manifest().experiment() + "/" + run.manifest().runId();
         Path archive = run.directory().toAbsolutePath().resolve("../..").normalize();
         String results = Launchers.argument(Path.of("").toAbsolutePath(), archive);
-        return TestHints.glomers(List.of("unpack", name, cell.id(), "--results", results));
+        return TestHints.glomers(List.of("clean", "--unpack", name, cell.id(), "--results", results));
     }
 }

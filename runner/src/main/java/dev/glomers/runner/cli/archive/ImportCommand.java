@@ -54,9 +54,6 @@ public final class ImportCommand extends ArchiveCommand {
                     + " contains `store`.")
     private @Nullable String name;
 
-    @Option(names = "--as", hidden = true)
-    private @Nullable String oldName;
-
     @Option(names = "--dry-run", description = "Only list the tests that would be imported.")
     private boolean isDry;
 
@@ -66,7 +63,6 @@ public final class ImportCommand extends ArchiveCommand {
     }
 
     private ExitCode importAll() {
-        name = name == null ? oldName : name;
         boolean isName = name == null || NAME.matcher(name).matches();
         String expected = "at most 80 letters, digits and ._-, beginning with a letter, a digit or _";
         UserError.require(isName, "--experiment", "\"" + name + "\"", expected);

@@ -42,7 +42,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -70,18 +69,9 @@ public final class EngineChoice {
         }
     }
 
-    /** Also accepts the name that the simulator has in archives. */
-    static final class NameConverter implements ITypeConverter<Name> {
-        @Override
-        public Name convert(String text) {
-            return Name.valueOf(EngineNames.option(text));
-        }
-    }
-
     @Option(
             names = "--engine",
             paramLabel = "NAME",
-            converter = NameConverter.class,
             description = "Choose what runs the tests: `simulator` is built in, and `maelstrom` is the real Maelstrom. "
                     + RULE
                     + " Maelstrom gets a Docker container for each test, except inside our image or with"

@@ -34,9 +34,6 @@ final class RunFlags {
                     + " Without this flag, such a test is not judged, and the exit code is 4.")
     private boolean failsDisturbed;
 
-    @Option(names = "--judge-disturbed", hidden = true)
-    private boolean judgesDisturbed;
-
     @Option(names = "--no-pack", description = "Keep all files of all tests, uncompressed.")
     private boolean leavesStores;
 
@@ -65,7 +62,7 @@ final class RunFlags {
         return new RunOptions()
                 .withJobs(jobs == null ? OptionalInt.empty() : OptionalInt.of(jobs))
                 .withRetries(retries, RunOptions.FIRST_PAUSE)
-                .withFailsDisturbed(failsDisturbed || judgesDisturbed)
+                .withFailsDisturbed(failsDisturbed)
                 .withPacking(!leavesStores)
                 .withFailFast(isFailFast)
                 .withTwice(runsTwice)

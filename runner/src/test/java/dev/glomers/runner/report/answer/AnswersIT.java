@@ -31,7 +31,7 @@ final class AnswersIT {
 
     private Run run(String experiment, int seed) {
         String file = "src/test/resources/verdicts/" + experiment;
-        Printed printed = Printed.by("run", file, "--seed=" + seed, "--engine=embedded", "--results=" + results);
+        Printed printed = Printed.by("run", file, "--seed=" + seed, "--engine=simulator", "--results=" + results);
         assertEquals(0, printed.exitCode(), printed::toString);
         assertFalse(printed.out().contains(" late: "), printed::toString);
         return Archive.read(Archive.open(results).runs().get(0));

@@ -57,7 +57,7 @@ public final class Calibration {
         Archive archive = Archive.open(Path.of(arguments[0]));
         if (finished(archive).isEmpty()) {
             Main.commandLine(new PrintWriter(Writer.nullWriter()), out)
-                    .execute("run", arguments[1], "--engine=embedded", "--seed=2027", "--results=" + arguments[0]);
+                    .execute("run", arguments[1], "--engine=simulator", "--seed=2027", "--results=" + arguments[0]);
         }
         Path run = finished(archive)
                 .orElseThrow(() -> new IllegalStateException("the run of " + arguments[1] + " did not finish"));
