@@ -83,7 +83,6 @@ final class IdleInputIT {
         seeds: [1, 2]                                                 | --seed 3                  | --seed
         repeats: 3                                                    | --repeats 2               | --repeats
         options: {time-limit: 2}                                      | --quick                   | --quick
-        options: {}                                                   | --unpaired                | --unpaired
         options: {}                                                   | --race-budget 1m          | --race-budget
         options: {}                                                   | --no-maelstrom-patch      | --no-maelstrom-patch
         options: {}                                                   | --node-memory 1GiB        | --node-memory

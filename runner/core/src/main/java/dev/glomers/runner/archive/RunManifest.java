@@ -82,9 +82,6 @@ public record RunManifest(
     /** The fact with the version of Glomers. Up to version 1.5, runs did not record it. */
     public static final String VERSION = "glomers-version";
 
-    /** The fact that is present if the settings of a matrix share their seeds. Up to version 1.3, they did not. */
-    public static final String SHARED_SEEDS = "paired-seeds";
-
     /** The fact that is present if the nodes are submissions, which the experiment has found in directories. */
     public static final String SUBMISSIONS = "submissions";
 
@@ -98,8 +95,6 @@ public record RunManifest(
             Metric.OP_P99,
             Metric.OP_MAX,
             Metric.CPU_PER_OP);
-
-    private static final Pattern SETTING_IN_ID = Pattern.compile("(^|,)(?!(repeat|seed|node)=)[^,=]+=");
 
     public RunManifest {
         DirectoryName.check("experiment", experiment);
@@ -121,12 +116,6 @@ public record RunManifest(
     /** The same run with its clock. An unknown clock is not recorded. */
     public RunManifest withClock(RunClock known) {
         return copy(this, set(RunManifest::clock).toNullable(known == RunClock.UNKNOWN ? null : known));
-    }
-
-    /** Whether the cell with this id is a setting of a matrix, and yet had a seed of its own. */
-    public boolean hadOwnSeed(String cellId) {
-        return !provenance.containsKey(SHARED_SEEDS)
-                && SETTING_IN_ID.matcher(cellId).find();
     }
 
     /** What the experiment asks the report of this case to compare. The name is empty if there are no cases. */

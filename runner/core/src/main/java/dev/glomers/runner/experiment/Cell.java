@@ -175,11 +175,6 @@ public record Cell(
         return copy(this, set(Cell::sharedSeed).to(shared));
     }
 
-    /** The cell with a seed of its own, as all cells had up to version 1.3. */
-    public Cell withOwnSeed() {
-        return withSharedSeed(Optional.empty());
-    }
-
     public Cell with(NodeSpec other) {
         return copy(this, set(Cell::node).to(other));
     }

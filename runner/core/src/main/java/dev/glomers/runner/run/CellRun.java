@@ -41,9 +41,7 @@ record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
      * @throws InterruptedException if the run was stopped before the verdict; the cell has left nothing
      * @throws ArchiveException if the archive can't be written, or the disk is full
      */
-    Optional<Postponed> run(Cell planned, HarnessTurns.Turn turn) throws InterruptedException {
-        // A resumed run goes on as it began.
-        Cell cell = context.writer().manifest().hadOwnSeed(planned.id()) ? planned.withOwnSeed() : planned;
+    Optional<Postponed> run(Cell cell, HarnessTurns.Turn turn) throws InterruptedException {
         return inTurn(cell, turn, account -> {
             PreparedTest task = CellTask.of(cell, runSeed);
             Optional<CellReuse> reuse = CellReuse.of(context, cell, task);

@@ -128,12 +128,11 @@ public final class RunIdentities {
     }
 
     private TestIdentities.Planned planned(Cell cell) {
-        Cell seeded = manifest.hadOwnSeed(cell.id()) ? cell.withOwnSeed() : cell;
         return new TestIdentities.Planned(
                 cell,
                 cell.node() instanceof NodeSpec.Missing
                         ? Optional.empty()
-                        : Optional.of(CellTask.of(seeded, manifest.seed())),
+                        : Optional.of(CellTask.of(cell, manifest.seed())),
                 options.flagsOf(cell));
     }
 }

@@ -113,14 +113,6 @@ final class SharedSeedsIT {
     }
 
     @Test
-    void unpairedCellsHaveSeedsOfTheirOwn() {
-        assertEquals(
-                24,
-                distinct(cells(ECHO), cell -> CellTask.seedOf(cell.withOwnSeed(), 0))
-                        .size());
-    }
-
-    @Test
     void aMatrixOfNodeCountsLeavesOutOnlyAFewClientsOfLinKv() {
         String text = """
                 workload: lin-kv

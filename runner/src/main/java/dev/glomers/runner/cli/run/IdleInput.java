@@ -56,9 +56,6 @@ record IdleInput(GlomersCommand command, List<Cell> whole, Set<TestOption> optio
         } else if (!chosen.engine().isSeeded() && !chosen.engine().isTraced()) {
             idle.put("--seed", "Maelstrom has no seed on the real clock");
         }
-        if (whole.stream().allMatch(cell -> cell.sharedSeed().isEmpty())) {
-            idle.put("--unpaired", "it needs a matrix, whose tests share their seeds");
-        }
         if (whole.stream().allMatch(cell -> cell.quickOptions().isEmpty())) {
             idle.put("--quick", IdleOptions.SHORT_TESTS);
         }

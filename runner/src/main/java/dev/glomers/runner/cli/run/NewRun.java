@@ -74,9 +74,6 @@ record NewRun(
                     .ifPresent(commit ->
                             provenance.putAll(commit.facts(!inputs.experiment().isAbsolute())));
         }
-        if (cells().stream().anyMatch(cell -> cell.sharedSeed().isPresent())) {
-            provenance.put(RunManifest.SHARED_SEEDS, "true");
-        }
         if (experiment.hasSubmissions()) {
             provenance.put(RunManifest.SUBMISSIONS, "true");
         }

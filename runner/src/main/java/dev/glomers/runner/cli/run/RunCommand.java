@@ -152,12 +152,6 @@ public final class RunCommand extends ArchiveCommand {
     private long seed = 0;
 
     @Option(
-            names = "--unpaired",
-            description = "Give each test of a matrix a seed of its own, as versions up to 1.3 did. Default: a repeat"
-                    + " has the same seed in every configuration.")
-    private boolean hasOwnSeeds;
-
-    @Option(
             names = "--repeats",
             paramLabel = "N",
             description = "Run each combination of parameters with at least this many seeds, so that a comparison"
@@ -408,7 +402,6 @@ public final class RunCommand extends ArchiveCommand {
         Experiment changed = overrides.applyTo(all.only(extension.cells(all).orElseGet(() -> selected(all))));
         List<Cell> cells = onlyFailed && !extension.isGiven() ? failed(changed, all) : changed.cells();
         return changed.only(cells.stream()
-                .map(cell -> hasOwnSeeds ? cell.withOwnSeed() : cell)
                 .map(cell -> revision == null ? cell : at(revision, cell))
                 .toList());
     }

@@ -56,8 +56,7 @@ public record RerunCommands(String engine, String note, String glomers, String h
         }
         RunInvocation start = new RunInvocation(manifest, directory);
         List<String> seed = manifest.seed() == 0 ? List.of() : List.of("--seed", Long.toString(manifest.seed()));
-        Function<String, String> glomers =
-                engine -> start.glomers("run", engine, cell.id(), choices(seed, cell, manifest));
+        Function<String, String> glomers = engine -> start.glomers("run", engine, cell.id(), choices(seed, cell));
         HarnessCommand harness = HarnessCommand.of(cell, start);
         List<RerunCommands> ways = new ArrayList<>();
         ways.add(new RerunCommands(
@@ -111,12 +110,9 @@ public record RerunCommands(String engine, String note, String glomers, String h
                 && cell.argv().get(0).equals("test");
     }
 
-    /** The flags for the run's seed, those that give the cell the seed and the faults that it had, and the one that makes it run. */
-    private static List<String> choices(List<String> seed, CellRecord cell, RunManifest manifest) {
+    /** The flags for the run's seed, those that give the cell the faults that it had, and the one that makes it run. */
+    private static List<String> choices(List<String> seed, CellRecord cell) {
         List<String> flags = new ArrayList<>(seed);
-        if (manifest.hadOwnSeed(cell.id())) {
-            flags.add("--unpaired");
-        }
         PlayedFaults.script(cell).ifPresent(script -> Collections.addAll(flags, PlayedFaults.FLAG, script));
         flags.add("--fresh");
         return flags;
@@ -152,7 +148,7 @@ public record RerunCommands(String engine, String note, String glomers, String h
                 start.manifest(),
                 inputs.get(),
                 start.image(),
-                start.options(engine, cell.id(), choices(seed, cell, start.manifest())),
+                start.options(engine, cell.id(), choices(seed, cell)),
                 start.variables(engine));
         return Optional.of(new RerunCommands(DOCKER_RUN, command.note(isUsersNode), command.line(), ""));
     }

@@ -118,7 +118,7 @@ public record Factorial(MeanScale scale, List<List<Sample>> samples) {
         return samples.stream().flatMap(List::stream);
     }
 
-    /** Tests on the real clock, and those of {@code --unpaired}, share no seeds. Any pairing of them is valid. */
+    /** Tests on the real clock share no seeds, and those of a stored run need not. Any pairing of them is valid. */
     private boolean haveSameSeeds() {
         long seeds = all().flatMap(sample -> sample.bySeed().keySet().stream())
                 .distinct()

@@ -161,16 +161,16 @@ final class RerunCommandsTest {
     @Test
     void theExperimentAndTheNodesAreThoseOfTheRun() {
         assertEquals(
-                "./glomers run experiments/broadcast.yaml --engine simulator --cell strategy=star --seed 4711 --unpaired --fresh",
+                "./glomers run experiments/broadcast.yaml --engine simulator --cell strategy=star --seed 4711 --fresh",
                 again("run", "experiments/broadcast.yaml"));
         assertEquals(
-                "./glomers run broadcast --engine simulator --cell strategy=star --seed 4711 --unpaired --fresh --node './my node' --node=5=./kafka",
+                "./glomers run broadcast --engine simulator --cell strategy=star --seed 4711 --fresh --node './my node' --node=5=./kafka",
                 again("run", "--node", "./my node", "broadcast", "--node=5=./kafka", "--only", "5a"));
         assertEquals(
-                "./glomers run my/broadcast.yaml --engine simulator --cell strategy=star --seed 4711 --unpaired --fresh --quick",
+                "./glomers run my/broadcast.yaml --engine simulator --cell strategy=star --seed 4711 --fresh --quick",
                 again("run", "--label", "broadcast", "--quick", "my/broadcast.yaml"));
         assertEquals(
-                "./glomers run broadcast --engine simulator --cell strategy=star --seed 4711 --unpaired --fresh",
+                "./glomers run broadcast --engine simulator --cell strategy=star --seed 4711 --fresh",
                 again("merge", "shards"));
     }
 
@@ -232,7 +232,7 @@ final class RerunCommandsTest {
 
         String enter = "cd '" + start.toString().replace("'", "'\\''") + "' && glomers";
         assertEquals(
-                enter + " run sub/broadcast.yaml --engine simulator --cell strategy=star --seed 4711 --unpaired --fresh"
+                enter + " run sub/broadcast.yaml --engine simulator --cell strategy=star --seed 4711 --fresh"
                         + " --node '3d=my node' --fail-disturbed --quick --results out",
                 way.glomers());
         assertEquals(enter + " test echo --node '/x y' --seed 1", way.harness());
