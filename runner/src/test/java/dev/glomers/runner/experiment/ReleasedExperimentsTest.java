@@ -1,7 +1,6 @@
 package dev.glomers.runner.experiment;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.input.SavedTests;
@@ -9,7 +8,6 @@ import dev.glomers.bench.input.TestDraft;
 import dev.glomers.bench.input.compat.MovedExamples;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.runner.experiment.ExperimentReader.ReadResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,25 +19,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The paths that experiments and their files had in any release still lead to them. */
+/** Stored plans and scenarios still find the examples that have moved. */
 class ReleasedExperimentsTest {
     private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
     private static final Path FORMER_SERVERS = PROJECT.resolve("experiments/servers");
     private static final Path SERVERS = PROJECT.resolve("experiments/hunts/servers");
     private static final Path REDIS = SERVERS.resolve("redis/sentinel/redis_sentinel.py");
-    private static final ExperimentFiles FILES = new ExperimentFiles(PROJECT.resolve("experiments"));
-
-    @Test
-    void eachIsFoundAndKeepsTheNameOfItsDirectoryInTheArchive() throws IOException {
-        for (String path : Files.readAllLines(Path.of("src/test/resources/released-experiments.txt"))) {
-            if (!path.startsWith("#")) {
-                assertEquals(
-                        Optional.of(ExperimentFiles.nameOf(Path.of(path))),
-                        FILES.find("experiments/" + path, PROJECT).map(found -> ExperimentFiles.nameOf(found.file())),
-                        path);
-            }
-        }
-    }
 
     @Test
     void aScenarioOfAnEarlierManualFindsItsWorkloadAndItsNode(@TempDir Path directory) throws IOException {
@@ -57,19 +42,6 @@ class ReleasedExperimentsTest {
     }
 
     @Test
-    void theTextThatARunHasRecordedFindsItsFiles() {
-        ReadResult result = new ExperimentReader(FILES).read(FORMER_SERVERS.resolve("lost-writes.yaml"), """
-                question: Which writes are lost?
-                workload: ./acknowledged.yaml
-                scenario: redis-cut-off.txt
-                node: ./redis.py
-                options: {node-count: 3, concurrency: 3}
-                """);
-
-        assertInstanceOf(ReadResult.Accepted.class, result, result::toString);
-    }
-
-    @Test
     void aStoredLaunchFindsItsScriptAndItsModules() {
         Launch.AsProcess launch = MovedExamples.current(new Launch.AsProcess(
                 Path.of("/usr/bin/python3"),
@@ -83,29 +55,13 @@ class ReleasedExperimentsTest {
     }
 
     @Test
-    void eachExperimentForHuntsIsFoundWhereItWasUpToVersion17() throws IOException {
-        Path hunts = PROJECT.resolve("experiments/hunts");
-        try (Stream<Path> files = Files.walk(hunts, 4)) {
-            List<Path> experiments =
-                    files.filter(file -> file.toString().endsWith(".yaml")).toList();
-            assertTrue(experiments.size() > 100);
-            for (Path file : experiments) {
-                assertEquals(
-                        Optional.of(file),
-                        FILES.find("experiments/" + hunts.relativize(file), PROJECT)
-                                .map(ExperimentFiles.Found::file));
-            }
-        }
-    }
-
-    @Test
     void aUsersFileAtAnOldPathComesFirst(@TempDir Path directory) throws IOException {
         Path moved = Files.createFile(
                 Files.createDirectories(directory.resolve("servers/etcd")).resolve("etcd-http.yaml"));
         Path own = directory.resolve("servers/etcd-http.yaml");
-        assertEquals(moved, MovedExamples.current(own));
+        assertEquals(Optional.of(moved), MovedExamples.find(own));
 
-        assertEquals(own, MovedExamples.current(Files.createFile(own)));
+        assertEquals(Optional.empty(), MovedExamples.find(Files.createFile(own)));
     }
 
     @Test

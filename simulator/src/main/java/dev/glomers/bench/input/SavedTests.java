@@ -1,5 +1,6 @@
 package dev.glomers.bench.input;
 
+import dev.glomers.bench.input.compat.FlagMigration;
 import dev.glomers.bench.input.compat.FormerModels;
 import dev.glomers.bench.input.compat.LegacyStore;
 import dev.glomers.bench.plan.TestOption;
@@ -59,7 +60,7 @@ public final class SavedTests {
     public static PreparedTest fromRecord(
             List<String> argv, String harness, Path workingDirectory, TestDraft overrides) {
         FaultModel ofRelease = FormerModels.ofHarness(harness);
-        PreparedTest test = TestFlags.parse(argv.subList(1, argv.size()))
+        PreparedTest test = TestFlags.parse(FlagMigration.current(argv.subList(1, argv.size()), workingDirectory))
                 .read(workingDirectory, ofRelease == FaultModel.V1 ? overrides.forSavedTest() : overrides);
         TestPlan plan = test.plan();
         boolean isStated =
@@ -104,7 +105,7 @@ public final class SavedTests {
         } catch (IllegalArgumentException e) {
             throw new InvalidTestException(String.valueOf(e.getMessage()));
         }
-        PreparedTest test = TestFlags.parse(flags).read(workingDirectory, overrides.forSavedTest());
+        PreparedTest test = TestFlags.parse(FlagMigration.current(flags, workingDirectory)).read(workingDirectory, overrides.forSavedTest());
         return overrides.has(TestOption.FAULT_MODEL) ? test : test.withPlan(FormerModels.unstated(test.plan()));
     }
 
@@ -118,7 +119,7 @@ public final class SavedTests {
         ScenarioFile.Flags flags = ScenarioFile.flags(scenario, whole, workingDirectory);
         TestDraft draft;
         try {
-            draft = TestFlags.parse(flags.words()).draft(workingDirectory);
+            draft = TestFlags.parse(FlagMigration.current(flags.words(), workingDirectory)).draft(workingDirectory);
         } catch (InvalidTestException e) {
             throw new InvalidTestException(file + ", in the line \"test\": " + e.getMessage());
         }

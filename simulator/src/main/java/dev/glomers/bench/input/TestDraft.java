@@ -1,7 +1,6 @@
 package dev.glomers.bench.input;
 
 import dev.glomers.bench.input.compat.FormerModels;
-import dev.glomers.bench.input.compat.MovedExamples;
 import dev.glomers.bench.input.lookup.WorkloadLoader.UnusableWorkloadException;
 import dev.glomers.bench.plan.DatedInputs;
 import dev.glomers.bench.plan.Launch;
@@ -314,12 +313,12 @@ public final class TestDraft {
         // Stored flags only refer to the values of the experiment.
         SortedMap<String, String> environment = new TreeMap<>(executable.environment());
         environment.replaceAll((name, value) -> StoredSecrets.revealWord(value));
-        return MovedExamples.current(new Launch.AsProcess(
+        return new Launch.AsProcess(
                 Path.of(StoredSecrets.revealWord(file.toString())),
                 arguments.stream().map(StoredSecrets::revealWord).toList(),
                 own,
                 environment,
-                directory.toAbsolutePath()));
+                directory.toAbsolutePath());
     }
 
     private static TestPlan built(PlanBuilder builder) {

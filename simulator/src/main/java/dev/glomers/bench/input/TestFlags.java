@@ -1,7 +1,6 @@
 package dev.glomers.bench.input;
 
 import dev.glomers.bench.input.compat.DisguisedNodes;
-import dev.glomers.bench.input.compat.MovedExamples;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.support.Nearest;
@@ -244,7 +243,7 @@ public final class TestFlags {
         }
         Path services = system != null ? system : bin;
         if (services != null) {
-            return new NodeChoice.Services(new SystemFile(MovedExamples.current(directory.resolve(services))));
+            return new NodeChoice.Services(new SystemFile(directory.resolve(services)));
         }
         return program == null ? null : new NodeChoice.Program(program);
     }

@@ -1,6 +1,5 @@
 package dev.glomers.bench.input;
 
-import dev.glomers.bench.input.compat.MovedExamples;
 import dev.glomers.bench.input.lookup.WorkloadLoader;
 import dev.glomers.bench.input.lookup.WrittenWorkloads;
 import dev.glomers.bench.support.ShellWords;
@@ -25,8 +24,7 @@ final class WorkloadFiles {
 
     /** Finds a workload. The flag of the result has an absolute path, so it is valid in any directory. */
     static NamedWorkload find(String flag, Path directory) {
-        NamedWorkload found =
-                WorkloadLoader.find(mapFile(flag, file -> MovedExamples.current(file, directory)), directory);
+        NamedWorkload found = WorkloadLoader.find(flag, directory);
         String absolute = mapFile(
                 found.flag(),
                 file -> directory

@@ -1,6 +1,5 @@
 package dev.glomers.runner.experiment;
 
-import dev.glomers.bench.input.compat.MovedExamples;
 import dev.glomers.bench.support.Nearest;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.bench.support.yaml.Location;
@@ -63,11 +62,6 @@ public record ExperimentFiles(Path bundled) {
             path = directory.resolve(ShellWords.withHome(written));
         } catch (InvalidPathException e) {
             return Optional.empty();
-        }
-        Optional<Path> moved = MovedExamples.find(path);
-        if (moved.isPresent()) {
-            String fix = "it has moved, so taking " + shown(moved.get(), directory.toAbsolutePath());
-            return Optional.of(new Found(moved.get(), Optional.of(problem(written, "no such file", "", fix))));
         }
         boolean isName = isName(written);
         // An executable named broadcast is a node.

@@ -5,7 +5,6 @@ import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.SavedStores;
 import dev.glomers.bench.input.SavedTests;
 import dev.glomers.bench.input.TestDraft;
-import dev.glomers.bench.input.compat.MovedExamples;
 import dev.glomers.bench.input.lookup.CaseWorkload;
 import dev.glomers.bench.input.lookup.WorkloadLoader;
 import dev.glomers.bench.plan.OptionRules;
@@ -145,7 +144,7 @@ record TestLoader(TestArguments arguments, Map<TestOption, String> values, Archi
             return false;
         }
         try {
-            String text = TextFile.read(MovedExamples.current(Path.of(target)), 4 * YamlReader.MAX_CHARACTERS);
+            String text = TextFile.read(Path.of(target), 4 * YamlReader.MAX_CHARACTERS);
             return new YamlReader(new Problems(target)).read(text).orElse(null) instanceof Yaml.Mapping root
                     && root.has(WorkloadLoader.WORKLOAD)
                     && EXPERIMENT_KEYS.stream().noneMatch(root::has)
@@ -162,7 +161,7 @@ record TestLoader(TestArguments arguments, Map<TestOption, String> values, Archi
             throw new UserError(workload + ": found a workload, but no node; name yours with --node ./my-node" + ours);
         }
         try {
-            var unused = WorkloadLoader.find(MovedExamples.current(workload, HERE), HERE);
+            var unused = WorkloadLoader.find(workload, HERE);
         } catch (WorkloadLoader.UnusableWorkloadException e) {
             String why = String.valueOf(e.getMessage());
             throw new UserError(why.startsWith(workload) ? why : workload + ": " + why);

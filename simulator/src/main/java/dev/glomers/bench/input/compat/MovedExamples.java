@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the files of {@code experiments/hunts} by the paths that they had in earlier releases. Users have these paths in
- * their commands, experiments, scenarios and stored plans. A file that exists is never replaced by another.
+ * Finds the files of {@code experiments/hunts} by the paths that they had in earlier releases. Stored plans and scenarios
+ * have these paths. A file that exists is never replaced by another.
  */
 public final class MovedExamples {
     private static final Map<String, String> NEW_PATHS = WordTable.read(MovedExamples.class, "moved-examples.txt");
@@ -52,12 +52,7 @@ public final class MovedExamples {
                 .findFirst();
     }
 
-    /** The path that the file has now, which is the given one unless the file has moved. */
-    public static Path current(Path file) {
-        return find(file).orElse(file);
-    }
-
-    /** The same for a word that may be a path from this directory. */
+    /** The path that a file has now, if the word is its path from this directory and the file has moved. Otherwise the word. */
     public static String current(String word, Path directory) {
         return findFrom(directory, word).map(Path::toString).orElse(word);
     }

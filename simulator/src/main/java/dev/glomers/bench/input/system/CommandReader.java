@@ -1,6 +1,5 @@
 package dev.glomers.bench.input.system;
 
-import dev.glomers.bench.input.compat.MovedExamples;
 import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.program.SearchPath;
@@ -43,10 +42,10 @@ public record CommandReader(Path directory, String nameOfDirectory) {
     /** The absolute path from a directory, unless the text can't be one. As on a command line, ~/ is the home directory. */
     public static Optional<Path> path(Path directory, String text) {
         try {
-            return Optional.of(MovedExamples.current(directory
+            return Optional.of(directory
                     .resolve(ShellWords.withHome(text))
                     .toAbsolutePath()
-                    .normalize()));
+                    .normalize());
         } catch (InvalidPathException e) {
             return Optional.empty();
         }
