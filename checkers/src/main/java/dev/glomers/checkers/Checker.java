@@ -5,8 +5,7 @@ import java.util.List;
 
 /** Judges a history. A checker must be deterministic: the same history always gets the same verdict. */
 @FunctionalInterface
-@SuppressWarnings("deprecation") // Programs written against 1.0.0 know checkers by the name of this interface.
-public interface Checker extends dev.glomers.bench.checker.Checker {
+public interface Checker {
     Verdict check(History history);
 
     /** Returns a variant with checks that the original in Jepsen lacks, or this checker if there are none. */

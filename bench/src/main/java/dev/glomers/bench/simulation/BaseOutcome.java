@@ -30,11 +30,6 @@ abstract class BaseOutcome {
         return origin.plan();
     }
 
-    @Deprecated
-    public dev.glomers.bench.session.TestOptions options() {
-        return new dev.glomers.bench.session.TestOptions(plan());
-    }
-
     public Scenario scenario() {
         return origin.scenario();
     }

@@ -27,12 +27,11 @@ import java.util.Optional;
  *
  * <p>An exception that escapes from a protocol's handler, timer task or callback makes the run invalid.
  */
-public sealed interface Outcome extends FormerOutcome {
+public sealed interface Outcome {
     /** The test that ran. {@link Simulation#of(TestPlan)} sets it up again. */
     TestPlan plan();
 
     /** The operations and faults; empty if the nodes could not be set up. */
-    @Override
     History history();
 
     /** The last events, the oldest first: operations in Jepsen's columns, and lines from the nodes' logs. */
@@ -127,14 +126,6 @@ public sealed interface Outcome extends FormerOutcome {
         return BenchHints.test(plan());
     }
 
-    /**
-     * The options of the test.
-     *
-     * @deprecated Use {@link #plan}.
-     */
-    @Deprecated
-    dev.glomers.bench.session.TestOptions options();
-
     /** A run that reached its end, and whose history was checked. */
     final class Judged extends BaseOutcome implements Outcome {
         Judged(RunOrigin origin, TestResult result, List<String> lastEvents) {
@@ -164,16 +155,6 @@ public sealed interface Outcome extends FormerOutcome {
         /** How many messages were sent and received. */
         public NetworkStats networkStats() {
             return result.metrics().messages();
-        }
-
-        /**
-         * The history, the numbers of messages and the warnings.
-         *
-         * @deprecated Use {@link #history}, {@link #networkStats} and {@link #warnings}.
-         */
-        @Deprecated
-        public dev.glomers.bench.session.Played played() {
-            return new dev.glomers.bench.session.Played(result);
         }
     }
 

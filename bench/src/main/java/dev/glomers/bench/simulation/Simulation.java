@@ -471,16 +471,6 @@ public final class Simulation {
         return set("availability", TestOption.AVAILABILITY, value);
     }
 
-    /**
-     * Sets the fraction of operations that must succeed.
-     *
-     * @deprecated Use {@link dev.glomers.checkers.Availability}.
-     */
-    @Deprecated
-    public Simulation availability(dev.glomers.bench.checker.Availability expected) {
-        return availability(expected.current());
-    }
-
     /** Sets the seed of all random decisions. In virtual time, the same seed gives the same history. */
     public Simulation seed(long number) {
         plan = plan.withSeed(number);

@@ -51,9 +51,6 @@ class ArchitectureIT {
             "junit",
             "cli");
 
-    /** These hold only the former names of public types. */
-    private static final List<String> DEPRECATED = List.of("checker", "history");
-
     /** The Java API keeps Status in the package session, although it is a part of the result. */
     private static String packageOf(JavaClass type) {
         return type.isEquivalentTo(Status.class) ? BENCH + "result" : type.getPackageName();
@@ -61,7 +58,7 @@ class ArchitectureIT {
 
     private static int rank(JavaClass type) {
         String name = packageOf(type).substring(BENCH.length()).split("\\.", -1)[0];
-        assertTrue(ORDER.contains(name) || DEPRECATED.contains(name), "The package " + name + " is not in ORDER.");
+        assertTrue(ORDER.contains(name), "The package " + name + " is not in ORDER.");
         return ORDER.indexOf(name);
     }
 

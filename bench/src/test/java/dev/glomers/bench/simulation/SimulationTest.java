@@ -295,15 +295,4 @@ class SimulationTest {
         Exception typo = assertThrows(IllegalArgumentException.class, () -> test.nemesis("kill", "partiton"));
         assertTrue(String.valueOf(typo.getMessage()).endsWith("partition?"), typo::getMessage);
     }
-
-    @Test
-    @SuppressWarnings("deprecation")
-    void theNamesOfEarlierReleasesStillWork() {
-        Outcome.Judged outcome =
-                (Outcome.Judged) Simulation.of("echo", Echo::new).seed(4).run();
-        assertEquals(4, outcome.options().seed());
-        assertEquals(outcome.history(), outcome.played().history());
-        assertEquals(outcome.networkStats(), outcome.played().stats());
-        assertEquals(outcome.warnings(), outcome.played().warnings());
-    }
 }

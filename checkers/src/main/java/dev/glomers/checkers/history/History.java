@@ -17,8 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The ops of a test, in order. Immutable. */
-@SuppressWarnings("deprecation") // Programs written against 1.0.0 know histories by the name of this superclass.
-public final class History extends dev.glomers.bench.history.History implements Iterable<Op> {
+public final class History implements Iterable<Op> {
     private static final int NONE = -1;
     private static final Keyword NODE = Keyword.of("node");
 
@@ -180,7 +179,6 @@ public final class History extends dev.glomers.bench.history.History implements 
         return same;
     }
 
-    @Override
     public List<Op> ops() {
         return ops;
     }

@@ -12,8 +12,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** An op of a history: an invocation or a completion. Immutable. */
-@SuppressWarnings("deprecation") // Programs written against 1.0.0 know ops by the name of this superclass.
-public final class Op extends dev.glomers.bench.history.Op {
+public final class Op {
     /** The process of the nemesis and of everything else that is not a client; written {@code :nemesis}. */
     public static final int NEMESIS = -1;
     /** The time of an op without a known time, as in Jepsen. */
@@ -55,7 +54,6 @@ public final class Op extends dev.glomers.bench.history.Op {
         this.extra = extra.isEmpty() ? Collections.emptyMap() : Collections.unmodifiableMap(new LinkedHashMap<>(extra));
     }
 
-    @Override
     public int index() {
         return index;
     }

@@ -19,8 +19,6 @@ import org.junit.jupiter.api.Test;
 @Tag("short")
 class ArchitectureIT {
     private static final String CHECKERS = "dev.glomers.checkers";
-    /** Former names of what is public here: our types extend them, so that old programs go on working. */
-    private static final String FORMER_NAMES = "dev.glomers.bench..";
 
     /** The packages from the bottom to the top. The empty name is the root package, which has the simple checkers. */
     private static final List<String> LAYERS = List.of(
@@ -48,7 +46,7 @@ class ArchitectureIT {
         classes()
                 .should()
                 .onlyDependOnClassesThat()
-                .resideInAnyPackage(CHECKERS + "..", FORMER_NAMES, "java..", "org.jspecify.annotations..")
+                .resideInAnyPackage(CHECKERS + "..", "java..", "org.jspecify.annotations..")
                 .check(CLASSES);
     }
 

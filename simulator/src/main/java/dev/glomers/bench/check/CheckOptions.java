@@ -25,16 +25,6 @@ public record CheckOptions(Availability availability, List<String> consistencyMo
         return new CheckOptions(wanted, consistencyModels, strict);
     }
 
-    /**
-     * The same options with another availability.
-     *
-     * @deprecated Use {@link dev.glomers.checkers.Availability}.
-     */
-    @Deprecated
-    public CheckOptions withAvailability(dev.glomers.bench.checker.Availability wanted) {
-        return withAvailability(wanted.current());
-    }
-
     public CheckOptions withConsistencyModels(String... wanted) {
         return new CheckOptions(availability, List.of(wanted), strict);
     }

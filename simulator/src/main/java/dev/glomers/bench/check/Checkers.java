@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The checkers of the workloads, by name. The package description shows how to use them. */
-public final class Checkers extends FormerCheckers {
+public final class Checkers {
     /** A step of a transaction. */
     private static final Keyword READ = Keyword.of("r");
 
