@@ -100,11 +100,6 @@ public final class DockerEngine implements Engine {
         return withNodeJar.map(NodeJarImage::name);
     }
 
-    /** Whether the image is from a version that put our patch into Maelstrom's jar, where it can't be turned off. */
-    public boolean hasBuiltInPatch() {
-        return !isSeeded() && contents.patch().isEmpty();
-    }
-
     /** Builds the image with the runner's jar when it is first needed, so a dry run builds nothing. */
     private synchronized GlomersImage imageOfTests() {
         if (imageOfTests == null) {

@@ -105,8 +105,7 @@ public final class Maelstrom {
         }
         return patch.turnedOffBy()
                 .map(choice -> choice + " turns it off")
-                .orElse("this Maelstrom does not load it, as happens in an image from an earlier version of Glomers,"
-                        + " and with any start script other than the release's");
+                .orElse("this Maelstrom does not load it, as happens with any start script other than the release's");
     }
 
     /**

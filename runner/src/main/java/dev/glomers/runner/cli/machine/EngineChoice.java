@@ -268,13 +268,8 @@ public final class EngineChoice {
         MemoryLimits limits = memoryOption.of(experiment.memory(), MemoryLimits.shareOf(Docker.daemon()));
         GlomersImage found = Docker.image(imageName()).orElseThrow();
         boolean usesOurPrograms = experiment.cells().stream().anyMatch(cell -> cell.node() instanceof NodeSpec.Program);
-        DockerEngine engine = new DockerEngine(
+        return new DockerEngine(
                 imageName(), found, limits, usesOurPrograms ? Optional.of(home.nodeJar()) : Optional.empty());
-        if (!patch().isOn() && engine.hasBuiltInPatch()) {
-            throw UserError.ofMachine(MaelstromPatch.FLAG + ": the image " + imageName()
-                    + " is from an earlier version, whose patch can't be turned off\n    " + rebuild(found));
-        }
-        return engine;
     }
 
     private Engine local(Experiment.MemoryRequest request) {
@@ -372,13 +367,9 @@ public final class EngineChoice {
         engine.imageWithNodeJar()
                 .ifPresent(added -> lines.add("The image " + imageName() + " has another node.jar than this Glomers, so"
                         + " the tests run in " + added + ", a copy of the image with " + home.nodeJar() + "."));
-        Docker.image(imageName()).ifPresent(found -> {
-            staleness(found).ifPresent(text -> lines.add("Warning: the image " + imageName() + " " + text));
-            if (engine.hasBuiltInPatch()) {
-                lines.add("Warning: the image " + imageName() + " is from an earlier version, so docker run can't"
-                        + " reproduce these tests; " + rebuild(found));
-            }
-        });
+        Docker.image(imageName())
+                .flatMap(this::staleness)
+                .ifPresent(text -> lines.add("Warning: the image " + imageName() + " " + text));
         return lines.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", lines));
     }
 
