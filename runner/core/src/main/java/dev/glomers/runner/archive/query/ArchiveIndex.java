@@ -91,9 +91,8 @@ public final class ArchiveIndex {
         config.setPragma(SQLiteConfig.Pragma.LIMIT_ATTACHED, "0");
         try (Connection connection = config.createConnection("jdbc:sqlite:" + file);
                 Statement statement = connection.createStatement()) {
-            String converted = TimeLiterals.toNumbers(sql);
-            TimeLiterals.warning(converted).ifPresent(sink::warning);
-            if (!statement.execute(converted)) {
+            TimeLiterals.warning(sql).ifPresent(sink::warning);
+            if (!statement.execute(sql)) {
                 throw new SQLException("a query begins with select, with or values");
             }
             try (ResultSet rows = statement.getResultSet()) {

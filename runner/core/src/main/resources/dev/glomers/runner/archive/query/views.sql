@@ -10,8 +10,7 @@ drop view if exists faults;
 -- - `status` says how the test ended, and `maelstrom_verdict` is Maelstrom's own verdict, if Maelstrom ran the test.
 -- - `grade` is `met`, `missed`, `disturbed` or `none`. The column `missed` lists the expectations that the test missed.
 -- - Each parameter has a column, in lower case and with underscores, such as `node_count`. If the name is taken, it
---   gets a prefix, as in `param_seed`. A time is a number in the unit of its option, so write `latency = 100`. You can
---   also write `latency = '100ms'`.
+--   gets a prefix, as in `param_seed`. A time is a number in the unit of its option, so write `latency = 100`.
 -- - Each metric has a column, such as `stable_latency_max`. It is null if the test did not measure the metric.
 -- - `seed`, `exit_code`, `started`, `duration_s`, `explanation` and `warnings` are the same as in `cells.csv`, but
 --   texts are cut off after 2,000 characters.

@@ -89,7 +89,7 @@ final class ArchiveIndexIT {
     }
 
     @Test
-    void aTimeIsANumberAlsoInAnOldTableAndQueriesMayStillSpellItsUnit() throws IOException {
+    void aTimeIsANumberAlsoInAnOldTableAndAQueryWithItsUnitGetsAWarning() throws IOException {
         Path run = run(
                 "delays",
                 Stream.of("5ms", "20", "0.1s")
@@ -103,27 +103,10 @@ final class ArchiveIndexIT {
         Files.setLastModifiedTime(table, FileTime.fromMillis(0));
 
         assertEquals(List.of(row(5L), row(20L), row(100L)), ask("select latency from cells order by latency"));
-        for (String condition : List.of(
-                "latency > 50",
-                "latency = '100ms' and flush = '100ms'",
-                "/* it's */ '0.1s'=cells.LATENCY",
-                "\"latency\" not in ('5ms', 20)",
-                "latency between '50ms' and '1s'",
-                "case latency when '5ms' then 'a' when '100ms' then '100ms' end = flush")) {
-            assertEquals(List.of(row(100L)), ask("select latency from cells where " + condition), condition);
-        }
         warnings.clear();
-        assertEquals(
-                List.of(row(100L)),
-                ask("select m from (select l as m from (select latency AS l from cells)) where m = '100ms'"));
-        assertEquals(
-                ask("select latency m from cells where latency = 100"),
-                ask("select m from (select l m, 1 from (select latency l from cells)) where m = '100ms'"));
-        assertEquals(
-                ask("select 100 m"),
-                ask("select max(latency) m from cells group by latency having max(latency) = '100ms'"));
+        assertEquals(List.of(row(100L)), ask("select latency from cells where latency > 50 /* not '5ms' */"));
         assertEquals(List.of(), warnings);
-        ask("with t(l) as (select latency from cells) select l from t where l = '0.1s'");
+        assertEquals(List.of(), ask("select latency from cells where latency = '0.1s'"));
         assertEquals(
                 List.of("'0.1s' is a text here, but the column latency has numbers. To compare the two, write 100."),
                 warnings);
