@@ -130,13 +130,12 @@ public record CellGroup(List<CellRecord> cells) {
         List<CellGroup> groups = of(run.cells());
         Set<String> parameters = new TreeSet<>();
         groups.forEach(group -> parameters.addAll(group.parameters().keySet()));
-        List<CellStatus> listed = CellStatus.listedFor(run.cells());
         return CsvText.table(groups.stream()
-                .map(group -> group.row(run.manifest(), listed, parameters))
+                .map(group -> group.row(run.manifest(), parameters))
                 .toList());
     }
 
-    private Map<String, @Nullable Object> row(RunManifest manifest, List<CellStatus> listed, Set<String> parameters) {
+    private Map<String, @Nullable Object> row(RunManifest manifest, Set<String> parameters) {
         PassRate rate = passRate();
         Map<String, @Nullable Object> row = new LinkedHashMap<>();
         row.put("experiment", manifest.experiment());
@@ -149,7 +148,7 @@ public record CellGroup(List<CellRecord> cells) {
         row.put("pass-rate", rate.fraction());
         row.put("pass-rate:low", rate.isEmpty() ? null : rate.interval().low());
         row.put("pass-rate:high", rate.isEmpty() ? null : rate.interval().high());
-        for (CellStatus status : listed) {
+        for (CellStatus status : CellStatus.values()) {
             row.put(status.label(), statuses().getOrDefault(status, 0));
         }
         for (String parameter : parameters) {

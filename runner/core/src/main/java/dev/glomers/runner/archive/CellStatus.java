@@ -1,8 +1,6 @@
 package dev.glomers.runner.archive;
 
 import dev.glomers.bench.session.Status;
-import java.util.List;
-import java.util.stream.Stream;
 
 /** How a test ended. Only the first three are verdicts. statuses.txt describes each constant for users. */
 public enum CellStatus implements Labeled {
@@ -17,12 +15,6 @@ public enum CellStatus implements Labeled {
     NOT_HANDED_IN,
     NOT_RUN,
     HUNG;
-
-    /** The statuses that the files of a run list. {@link #HUNG} needs a test, so that earlier runs keep their files. */
-    public static List<CellStatus> listedFor(List<CellRecord> cells) {
-        boolean isAnyHung = cells.stream().anyMatch(cell -> cell.status() == HUNG);
-        return Stream.of(values()).filter(status -> status != HUNG || isAnyHung).toList();
-    }
 
     public static CellStatus of(Status status) {
         return switch (status) {

@@ -10,7 +10,6 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * columns, so the header is known before the first cell ends.
  */
 public final class CellTable {
+    static final String REUSED_FROM = "reused-from";
 
     private static final List<Column> FIRST = List.of(
             new Column("experiment", (run, cell) -> run.experiment()),
@@ -41,28 +41,14 @@ public final class CellTable {
                     "duration-s",
                     (run, cell) -> cell.status().isStarted() ? cell.duration().toMillis() / 1000.0 : null),
             new Column("explanation", (run, cell) -> cell.explanation()),
-            new Column("warnings", (run, cell) -> String.join("; ", CellWarning.texts(cell.warnings()))));
-    /** Columns that the tables of older runs lack. Add a new one here, and for SQL to {@code tables.sql} and {@code views.sql}. */
-    private static final List<Column> ADDED = List.of(
+            new Column("warnings", (run, cell) -> String.join("; ", CellWarning.texts(cell.warnings()))),
             new Column(
                     "maelstrom-verdict",
                     (run, cell) -> Optional.ofNullable(cell.maelstromVerdict())
                             .map(CellStatus::label)
                             .orElse(null)),
-            new Column("fault-effects", (run, cell) -> faultEffects(cell)));
-    /** Metrics that the tables of older runs lack. Their columns come last, so that the others keep their places. */
-    private static final List<Metric> ADDED_METRICS = List.of(
-            Metric.FAULT_TIME,
-            Metric.FAULT_MESSAGES,
-            Metric.FAULT_REQUESTS,
-            Metric.READ_P50,
-            Metric.WRITE_P50,
-            Metric.READ_P99,
-            Metric.WRITE_P99,
-            Metric.SERVED_FRACTION);
-
-    /** The name of the last column, which the tables of older runs lack too. */
-    static final String REUSED_FROM = "reused-from";
+            new Column("fault-effects", (run, cell) -> faultEffects(cell)),
+            new Column(REUSED_FROM, (run, cell) -> cell.reusedFrom()));
 
     /** Facts about the run, for tables of many runs. */
     private static final List<Column> OF_THE_RUN = List.of(
@@ -89,26 +75,11 @@ public final class CellTable {
             columns.add(new Column(
                     column, (run, cell) -> field.apply(cell.parameters().getOrDefault(name, ""))));
         }
-        Stream.of(Metric.values())
-                .filter(metric -> !ADDED_METRICS.contains(metric))
-                .forEach(this::addColumn);
+        for (Metric metric : Metric.values()) {
+            columns.add(new Column(metric.label(), (run, cell) -> cell.metric(metric)));
+        }
         columns.addAll(LAST);
-        columns.addAll(ADDED);
-        ADDED_METRICS.forEach(this::addColumn);
         columns.addAll(more);
-        columns.add(new Column(REUSED_FROM, (run, cell) -> cell.reusedFrom()));
-    }
-
-    private void addColumn(Metric metric) {
-        columns.add(new Column(metric.label(), (run, cell) -> cell.metric(metric)));
-    }
-
-    static boolean mayBeMissing(String column) {
-        return column.equals(REUSED_FROM)
-                || Stream.concat(
-                                ADDED.stream().map(Column::name),
-                                ADDED_METRICS.stream().map(Metric::label))
-                        .anyMatch(column::equals);
     }
 
     /** Converts the values of a parameter for a table, in which a time is a number in its option's unit. */

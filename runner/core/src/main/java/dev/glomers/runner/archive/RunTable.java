@@ -25,6 +25,20 @@ import org.jspecify.annotations.Nullable;
  */
 public record RunTable(
         RunSummary summary, List<String> columns, List<String[]> rows, Supplier<Map<String, CellRecord>> opened) {
+    /** Stored tables may lack these columns, because their tests have no such values. Any other gap is damage. */
+    private static final List<String> NOT_IN_OLD_TABLES = List.of(
+            "maelstrom-verdict",
+            "fault-effects",
+            CellTable.REUSED_FROM,
+            Metric.FAULT_TIME.label(),
+            Metric.FAULT_MESSAGES.label(),
+            Metric.FAULT_REQUESTS.label(),
+            Metric.READ_P50.label(),
+            Metric.WRITE_P50.label(),
+            Metric.READ_P99.label(),
+            Metric.WRITE_P99.label(),
+            Metric.SERVED_FRACTION.label());
+
     private static final List<String> MEASUREMENTS = Stream.concat(
                     Arrays.stream(Metric.values()).map(Metric::label), Stream.of("duration-s"))
             .toList();
@@ -233,7 +247,7 @@ public record RunTable(
     }
 
     private boolean hasOurColumns() {
-        return CellTable.OURS.stream().allMatch(ours -> columns.contains(ours) || CellTable.mayBeMissing(ours));
+        return CellTable.OURS.stream().allMatch(ours -> columns.contains(ours) || NOT_IN_OLD_TABLES.contains(ours));
     }
 
     private boolean isWhole() {

@@ -76,9 +76,7 @@ record PageData(Variation variation, CellAddresses addresses, int longestText, M
                 marks.map(it -> new Mark(it.label(), it.sign(), it.meaning())).toList());
         tree.put(
                 "statuses",
-                CellStatus.listedFor(variation.cells()).stream()
-                        .map(CellStatus::label)
-                        .toList());
+                Arrays.stream(CellStatus.values()).map(CellStatus::label).toList());
         tree.put("cells", columns(parameters, metrics));
         tree.put("words", words.keySet());
         return tree;

@@ -104,7 +104,7 @@ final class CellTableTest {
         CellRecord ofMaelstrom = Archive.read(run).cells().get(0).withStatedVerdict(valid);
 
         assertTrue(CellTable.of(manifest).header().contains(",warnings,maelstrom-verdict,"));
-        assertTrue(CellTable.of(manifest).row(manifest, ofMaelstrom).strip().endsWith(",valid,,,,,,,,,,"));
+        assertTrue(CellTable.of(manifest).row(manifest, ofMaelstrom).strip().endsWith(",valid,,"));
         assertEquals(CellStatus.UNKNOWN, ofMaelstrom.status());
         assertNull(muted.record().withStatedVerdict(valid).maelstromVerdict());
     }
