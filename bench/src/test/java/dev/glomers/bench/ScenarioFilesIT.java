@@ -150,7 +150,7 @@ class ScenarioFilesIT {
     void aScenarioCanBeSavedAsAnyUnicodeAndOtherEncodingsAreErrors() throws IOException {
         String text = "# caf\u00e9\ntest -w echo --program echo --node-count 1\n100 client 0 echo \"caf\u00e9\"\n";
         for (String encoding : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
-            for (String mark : List.of("", "\ufeff")) {
+            for (String mark : encoding.equals("UTF-8") ? List.of("", "\ufeff") : List.of("\ufeff")) {
                 Files.write(directory.resolve("s.txt"), (mark + text).getBytes(Charset.forName(encoding)));
                 BenchRun run = BenchRun.of(directory, "test --scenario s.txt");
                 assertEquals(Bench.VALID, run.exitCode(), run::toString);
@@ -162,8 +162,9 @@ class ScenarioFilesIT {
         assertEquals(Bench.BAD_ARGUMENTS, run.exitCode());
         assertTrue(
                 run.console()
-                        .contains("Failed to read \"--scenario s.txt\": expected UTF-8, found \"caf\u00e9\" in"
-                                + " Windows-1252 or another old encoding in line 1; save it as UTF-8"),
+                        .contains(
+                                "Failed to read \"--scenario s.txt\": expected UTF-8, found bytes in another encoding,"
+                                        + " such as Windows-1252 or UTF-16 in line 1; save it as UTF-8"),
                 run::toString);
     }
 

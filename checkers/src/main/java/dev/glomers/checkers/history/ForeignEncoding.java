@@ -4,57 +4,40 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** A file is neither in UTF-8 nor in UTF-16. The message names the line, the text and the fix. */
+/** A file is not in UTF-8, and has no byte order mark of UTF-16. The message names the line and the fix. */
 public final class ForeignEncoding extends CharacterCodingException {
     /** The fix, for messages that show the rest in another way. */
-    public static final String FIX = "save it as UTF-8, or convert it with iconv -f WINDOWS-1252 -t UTF-8";
+    public static final String FIX = "save it as UTF-8";
 
     private static final long serialVersionUID = 1L;
-    private static final Charset WINDOWS = Charset.forName("windows-1252");
-    private static final int MAX_WORD_LENGTH = 30;
+    /** A zero, or what the decoder puts in place of bytes that are not UTF-8. */
+    private static final Pattern FOREIGN = Pattern.compile("[\\x00\\ufffd]");
 
     private final int line;
     private final int column;
-    private final String found;
 
-    private ForeignEncoding(int line, int column, String found) {
+    private ForeignEncoding(int line, int column) {
         this.line = line;
         this.column = column;
-        this.found = found;
     }
 
     /** Finds the first bytes that are not UTF-8. */
     static ForeignEncoding in(InputStream file) throws IOException {
-        // In this encoding, each byte is a character.
-        BufferedReader lines = new BufferedReader(new InputStreamReader(file, StandardCharsets.ISO_8859_1));
+        BufferedReader lines = new BufferedReader(new InputStreamReader(file, StandardCharsets.UTF_8));
         int number = 1;
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-            ByteBuffer bytes = ByteBuffer.wrap(line.getBytes(StandardCharsets.ISO_8859_1));
-            CharBuffer before = CharBuffer.allocate(line.length() + 1);
-            if (StandardCharsets.UTF_8.newDecoder().decode(bytes, before, true).isError()) {
-                return new ForeignEncoding(number, before.position() + 1, described(line, bytes.position()));
+            Matcher foreign = FOREIGN.matcher(line);
+            if (foreign.find()) {
+                return new ForeignEncoding(number, foreign.start() + 1);
             }
             number++;
         }
-        return new ForeignEncoding(1, 1, "bytes that are not text");
-    }
-
-    private static String described(String line, int index) {
-        if (line.chars().anyMatch(c -> c < ' ' && c != '\t')) {
-            return "bytes that are not text";
-        }
-        String windows = new String(line.getBytes(StandardCharsets.ISO_8859_1), WINDOWS);
-        String before = windows.substring(Math.max(0, index - MAX_WORD_LENGTH), index);
-        String after = windows.substring(index, Math.min(windows.length(), index + MAX_WORD_LENGTH));
-        String word =
-                before.replaceFirst(".*[^\\p{L}\\p{Nd}]", "") + after.replaceFirst("(?<=.)[^\\p{L}\\p{Nd}].*", "");
-        return "\"" + word + "\" in Windows-1252 or another old encoding";
+        return new ForeignEncoding(1, 1);
     }
 
     public int line() {
@@ -66,11 +49,11 @@ public final class ForeignEncoding extends CharacterCodingException {
     }
 
     public String found() {
-        return found;
+        return "bytes in another encoding, such as Windows-1252 or UTF-16";
     }
 
     @Override
     public String getMessage() {
-        return "expected UTF-8, found " + found + " in line " + line + "; " + FIX;
+        return "expected UTF-8, found " + found() + " in line " + line + "; " + FIX;
     }
 }

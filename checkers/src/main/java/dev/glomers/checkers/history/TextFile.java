@@ -7,7 +7,6 @@ import java.io.InputStreamReader;
 import java.io.Reader;
 import java.io.StringWriter;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -17,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads text files as editors save them: in UTF-8 or UTF-16, with or without a byte order mark. Refuses other
+ * Reads text files in UTF-8, or in the UTF-16 that a byte order mark declares. Refuses other
  * encodings, because replacing unknown bytes could make different texts equal.
  */
 public final class TextFile {
@@ -76,20 +75,16 @@ public final class TextFile {
         if (Arrays.equals(next(in, UTF_8_MARK.length), UTF_8_MARK)) {
             in.skipNBytes(UTF_8_MARK.length);
         }
-        return new InputStreamReader(in, charset(in).newDecoder());
-    }
-
-    private static Charset charset(InputStream in) throws IOException {
         byte[] first = next(in, 2);
         if (Arrays.equals(first, BIG_ENDIAN_MARK) || Arrays.equals(first, LITTLE_ENDIAN_MARK)) {
             // This decoder removes the mark.
-            return StandardCharsets.UTF_16;
+            return new InputStreamReader(in, StandardCharsets.UTF_16.newDecoder());
         }
-        // Without a mark, the first character shows the order of the bytes, since it is in ASCII in all of our formats.
-        if (first.length < 2 || first[0] == 0 == (first[1] == 0)) {
-            return StandardCharsets.UTF_8;
+        // UTF-16 without a mark can be valid UTF-8, with a zero beside each letter.
+        if (first.length == 2 && (first[0] == 0 || first[1] == 0)) {
+            throw new CharacterCodingException();
         }
-        return first[0] == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE;
+        return new InputStreamReader(in, StandardCharsets.UTF_8.newDecoder());
     }
 
     private static byte[] next(InputStream in, int count) throws IOException {

@@ -74,10 +74,11 @@ class HistoryFormsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8", "UTF-16BE", "UTF-16LE"})
-    void withoutAByteOrderMarkTheEncodingIsFoundOut(String encoding) throws IOException {
+    @CsvSource({"UTF-16BE", "UTF-16LE"})
+    void utf16WithoutAByteOrderMarkIsRefused(String encoding) {
         byte[] text = INVOKE.replace("nil", "\"é王\"").getBytes(Charset.forName(encoding));
-        assertEquals(List.of(INVOKE.replace("nil", "\"é王\"")), lines(read(text)));
+        EdnException e = assertThrows(EdnException.class, () -> read(text));
+        assertTrue(e.found().contains("UTF-16"), e.found());
     }
 
     @Test
@@ -87,7 +88,7 @@ class HistoryFormsTest {
         for (boolean isPacked : new boolean[] {false, true}) {
             EdnException e = assertThrows(EdnException.class, () -> read(isPacked ? gzip(text) : text));
             assertEquals(2, e.place().line());
-            assertEquals("\"caf\u00e9\" in Windows-1252 or another old encoding", e.found());
+            assertEquals("bytes in another encoding, such as Windows-1252 or UTF-16", e.found());
             assertTrue(e.expected().startsWith("UTF-8 (save it as UTF-8"), e.expected());
         }
     }

@@ -59,13 +59,12 @@ final class UnreadableFileTest {
         Path latin = Files.write(
                 folder.resolve("latin.yaml"), "question: an \u00e4hnlich?".getBytes(StandardCharsets.ISO_8859_1));
         assertEquals(
-                "latin.yaml:1:14: found \"\u00e4hnlich\" in Windows-1252 or another old encoding; save it as UTF-8, or"
-                        + " convert it with iconv -f WINDOWS-1252 -t UTF-8",
+                "latin.yaml:1:14: found bytes in another encoding, such as Windows-1252 or UTF-16; save it as UTF-8",
                 said(latin));
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8, ''", "UTF-8, \ufeff", "UTF-16LE, ''", "UTF-16LE, \ufeff", "UTF-16BE, ''", "UTF-16BE, \ufeff"})
+    @CsvSource({"UTF-8, ''", "UTF-8, \ufeff", "UTF-16LE, \ufeff", "UTF-16BE, \ufeff"})
     void anExperimentCanBeSavedAsAnyUnicodeWithWindowsLineEndings(String encoding, String mark) throws IOException {
         String text = mark + "question: \u00e4\u738b?\r\nworkload: echo\r\nnode: echo\r\n";
         Path file = Files.write(folder.resolve("x.yaml"), text.getBytes(Charset.forName(encoding)));
