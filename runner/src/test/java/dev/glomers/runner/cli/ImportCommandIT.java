@@ -315,7 +315,8 @@ final class ImportCommandIT {
         Path first = store(project, FIRST, "a", "true");
         Path copy = store(folder.resolve("backup"), FIRST, "a", "true");
 
-        Printed printed = take(first, copy, Files.createSymbolicLink(folder.resolve("latest"), first), "--experiment=all");
+        Printed printed =
+                take(first, copy, Files.createSymbolicLink(folder.resolve("latest"), first), "--experiment=all");
 
         assertTrue(printed.out().contains(copy.toRealPath() + ": is the same as " + first.toRealPath()), printed.out());
         assertEquals(1, onlyRun().cells().size());
@@ -533,8 +534,19 @@ final class ImportCommandIT {
 
     /** Windows writes names in an old code page, and old programs on Linux in that of their user. */
     @ParameterizedTest
-    @CsvSource({"class.zip, IBM437", "class.zip, UTF-8", "class.tar, ISO-8859-1", "class.tar, UTF-8"})
-    void namesAreReadInTheEncodingThatTheyAreIn(String name, String encoding) throws IOException {
+    @CsvSource({"class.zip, IBM437", "class.tar, ISO-8859-1"})
+    void namesInAnotherEncodingAreRefused(String name, String encoding) throws IOException {
+        store(folder.resolve("class/Möller"), FIRST, "a", "true");
+
+        Printed printed = take(packed(name, contents(folder.resolve("class")), Charset.forName(encoding)));
+
+        assertEquals(2, printed.exitCode(), printed::toString);
+        assertTrue(printed.err().contains("UTF-8"), printed.err());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"class.zip, UTF-8", "class.tar, UTF-8"})
+    void namesAreReadAsUtf8(String name, String encoding) throws IOException {
         store(folder.resolve("class/Möller"), FIRST, "a", "true");
         store(folder.resolve("class/Müller"), FIRST, "b", "true");
 

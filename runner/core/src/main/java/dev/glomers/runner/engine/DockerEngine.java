@@ -425,9 +425,11 @@ public final class DockerEngine implements Engine {
     }
 
     private TarArchiveInputStream open(String id, String name) {
-        return new TarArchiveInputStream(Docker.client()
-                .copyArchiveFromContainerCmd(id, directory() + "/" + name)
-                .exec());
+        return new TarArchiveInputStream(
+                Docker.client()
+                        .copyArchiveFromContainerCmd(id, directory() + "/" + name)
+                        .exec(),
+                "UTF-8");
     }
 
     /** Appends what the harness printed, or the end of it. */

@@ -9,9 +9,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URLEncoder;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -21,7 +18,6 @@ import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.ArchiveEntry;
 import org.apache.commons.compress.archivers.ArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveInputStream;
 import org.apache.commons.io.IOUtils;
 
@@ -37,11 +33,6 @@ public final class Unpacker {
     private static final long MAX_ZIP_BYTES = 4L << 30;
     private static final int MAX_ZIP_FILES = 200_000;
     private static final int MAX_NAME_LENGTH = 1000;
-    /** For names in a zip that are not in UTF-8. Most letters are the same in other old code pages of Windows. */
-    private static final Charset DOS = Charset.forName("IBM437");
-
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
-
     private final long maxBytes;
     private final int maxEntries;
 
@@ -60,7 +51,7 @@ public final class Unpacker {
     }
 
     /**
-     * @param stream a zip or a tar; names in a tar that are not in UTF-8 need a stream that reads them as ISO 8859-1
+     * @param stream a zip or a tar that reads names as UTF-8
      * @throws Refused at the first forbidden entry; the entries before it are unpacked
      */
     public void unpack(ArchiveInputStream<?> stream, Path target) throws IOException {
@@ -76,7 +67,7 @@ public final class Unpacker {
             if (entry.isDirectory() || name.endsWith("/")) {
                 Files.createDirectories(file);
             } else if (entry instanceof TarArchiveEntry link && link.isLink()) {
-                left -= copy(inside(plain(decoded(link.getLinkName())), target), file, left);
+                left -= copy(inside(withSlashes(link.getLinkName()), target), file, left);
             } else if (!(entry instanceof TarArchiveEntry tarred)
                     // In a zip stream, links can't be distinguished from files. They become small files that contain a
                     // path.
@@ -89,36 +80,19 @@ public final class Unpacker {
         }
     }
 
-    private static String name(ArchiveEntry entry) {
-        String name = entry.getName();
-        if (!(entry instanceof ZipArchiveEntry zipped)) {
-            name = decoded(name);
-        } else if (zipped.getNameSource() == ZipArchiveEntry.NameSource.NAME) {
-            name = decoded(zipped.getRawName(), DOS);
+    /** The stream puts a question mark for bytes that are not UTF-8, which would merge Möller's directory with Müller's. */
+    private static String name(ArchiveEntry entry) throws Refused {
+        String name = withSlashes(entry.getName());
+        if (name.substring(0, name.lastIndexOf('/') + 1).contains("?")) {
+            throw new Refused(
+                    "\"" + name + "\" has a question mark or another encoding than UTF-8 in a directory's name");
         }
-        return plain(name);
+        return name;
     }
 
-    /** Fixes separators, and removes byte order marks, which some tools copy from a list of names. */
-    private static String plain(String name) {
-        return name.replace('\\', '/').replace(BYTE_ORDER_MARK, "");
-    }
-
-    /** Decodes a name from a tar, whose bytes were read as ISO 8859-1, unless it comes from a PAX header. */
-    private static String decoded(String name) {
-        Charset latin = StandardCharsets.ISO_8859_1;
-        return latin.newEncoder().canEncode(name) ? decoded(name.getBytes(latin), latin) : name;
-    }
-
-    private static String decoded(byte[] name, Charset unlessUtf8) {
-        try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(name))
-                    .toString();
-        } catch (CharacterCodingException e) {
-            return new String(name, unlessUtf8);
-        }
+    /** Some tools of Windows separate names with backslashes. */
+    private static String withSlashes(String name) {
+        return name.replace('\\', '/');
     }
 
     /** Like unzip and GNU tar, ignores "/" and "../" at the beginning. */

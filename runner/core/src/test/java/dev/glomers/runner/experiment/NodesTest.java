@@ -10,7 +10,6 @@ import dev.glomers.runner.archive.PlainTempDir;
 import dev.glomers.runner.experiment.ExperimentReader.ReadResult;
 import dev.glomers.runner.experiment.NodeSetup.NodeBuild;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -129,7 +128,7 @@ final class NodesTest {
 
     private void zip(String... names) throws IOException {
         try (ZipOutputStream zip =
-                new ZipOutputStream(Files.newOutputStream(folder.resolve("hand.zip")), Charset.forName("IBM437"))) {
+                new ZipOutputStream(Files.newOutputStream(folder.resolve("hand.zip")), StandardCharsets.UTF_8)) {
             for (String name : names) {
                 zip.putNextEntry(new ZipEntry(name));
                 zip.write("#!/bin/sh\n".getBytes(StandardCharsets.US_ASCII));

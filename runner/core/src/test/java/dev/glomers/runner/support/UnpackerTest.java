@@ -54,7 +54,7 @@ final class UnpackerTest {
     }
 
     private void unpack(InputStream packed, long maxBytes) throws IOException {
-        try (TarArchiveInputStream in = new TarArchiveInputStream(packed, "ISO-8859-1")) {
+        try (TarArchiveInputStream in = new TarArchiveInputStream(packed, "UTF-8")) {
             new Unpacker(maxBytes, MAX_FILES).unpack(in, folder);
         }
     }
@@ -123,7 +123,7 @@ final class UnpackerTest {
 
     /** Info-ZIP writes {@code ../} if it is asked for {@code ../store}, and {@code tar -P} whole paths. */
     @ParameterizedTest
-    @ValueSource(strings = {"a/b", "./a/b", "/a/b", "../a/b", "/../a/b", "a\\b", "\uFEFFa/b"})
+    @ValueSource(strings = {"a/b", "./a/b", "/a/b", "../a/b", "/../a/b", "a\\b"})
     void aNameIsReadAsOneInsideTheFolder(String name) throws IOException {
         add(name, "x");
 

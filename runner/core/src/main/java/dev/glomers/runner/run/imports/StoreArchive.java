@@ -134,8 +134,7 @@ final class StoreArchive {
         }
         return switch (format) {
             case ArchiveStreamFactory.ZIP -> new ZipArchiveInputStream(plain, "UTF-8", true, true);
-            // The unpacker finds out the encoding of the names.
-            case ArchiveStreamFactory.TAR -> new TarArchiveInputStream(plain, "ISO-8859-1");
+            case ArchiveStreamFactory.TAR -> new TarArchiveInputStream(plain, "UTF-8");
             default ->
                 throw StoreSource.unusable(packed, "an archive of the kind " + format, "a zip or tar: " + UNPACK_IT);
         };
