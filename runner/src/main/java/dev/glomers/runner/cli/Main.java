@@ -71,7 +71,13 @@ public final class Main extends GlomersCommand implements RecordedCommand.Progra
     static int run(List<String> arguments, PrintWriter out, PrintWriter err) {
         FileNames.warnIfMisread(arguments, System.err);
         Consumer<String> warnings = warning -> err.print(HelpText.wrap("warning: ", Terminal.printable(warning)));
-        List<String> line = MaelstromLine.withoutLauncher(PastedWords.repair(arguments, warnings));
+        Optional<String> damage = PastedWords.mistake(arguments);
+        if (damage.isPresent()) {
+            err.println(Terminal.multiline(damage.get()));
+            err.flush();
+            return ExitCode.BAD_INPUT.code();
+        }
+        List<String> line = MaelstromLine.withoutLauncher(arguments);
         CommandLine commandLine = commandLine(out, err, Overview.askedFor(line));
         List<String> ours = MaelstromLine.translate(line, commandLine, warnings);
         err.flush();

@@ -1,7 +1,6 @@
 package dev.glomers.runner.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.cli.single.MaelstromLine;
@@ -13,7 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Assertions;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,7 +40,6 @@ final class MaelstromLineIT {
         test echo --bin=a/b --log-stderr --no-ssh               | test echo --node=a/b --log-stderr                  | 1
         /opt/bin/java -jar lib/maelstrom.jar test --bin a       | test --workload=lin-kv --node=./a                  | 0
         lein run test -w echo --bin a serve -- --fast           | test --workload=echo --node=./a -- serve --fast    | 1
-        maelstrom test -w kafka --bin a –-nemesis partition     | test --workload=kafka --node=./a --nemesis=partition | 1
         test -w echo --bin a --rate 1 --rate 2                  | test --workload=echo --node=./a --rate=2           | 1
         test -w echo --bin a --rat 5                            | test --workload=echo --node=./a --rat -- 5         | 0
         test echo --node ./a -- --bin b                         | test echo --node ./a -- --bin b                    | 0
@@ -49,8 +47,7 @@ final class MaelstromLineIT {
         """)
     void onlyMaelstromsLinesAreTranslated(String pasted, String expected, int warningCount) {
         List<String> warnings = new ArrayList<>();
-        List<String> line =
-                MaelstromLine.withoutLauncher(PastedWords.repair(List.of(pasted.split(" ", -1)), warnings::add));
+        List<String> line = MaelstromLine.withoutLauncher(List.of(pasted.split(" ", -1)));
 
         List<String> words = MaelstromLine.translate(
                 line, Main.commandLine(NOWHERE, NOWHERE, Overview.askedFor(line)), warnings::add);
@@ -73,26 +70,25 @@ final class MaelstromLineIT {
                 "maelstrom|test|\u2013w|echo|\u2013bin|./a|\u2014nemesis|partition",
                 "maelstrom|test|-w|echo|\u2011\u2011bin=./a|\u2212\u2212nemesis=partition"
             })
-    void aDamagedLineMeansTheSameAsTheWholeOne(String pasted) {
-        List<String> warnings = new ArrayList<>();
-        List<String> line =
-                MaelstromLine.withoutLauncher(PastedWords.repair(List.of(pasted.split("\\|", -1)), warnings::add));
+    void aDamagedLineIsRefusedWithTheWholeOne(String pasted) {
+        Printed printed = Printed.by(pasted.split("\\|", -1));
 
-        assertEquals(
-                List.of("test", "--workload=echo", "--node=./a", "--nemesis=partition"),
-                MaelstromLine.translate(
-                        line, Main.commandLine(NOWHERE, NOWHERE, Overview.askedFor(line)), warnings::add));
-        assertFalse(warnings.isEmpty());
+        assertEquals(2, printed.exitCode(), printed::toString);
+        assertTrue(
+                printed.err()
+                        .replace('=', ' ')
+                        .contains("glomers maelstrom test -w echo --bin ./a --nemesis partition\n"),
+                printed::toString);
     }
 
     @Test
-    void valuesAndTheArgumentsOfTheNodeAreNotRepaired() {
+    void valuesAndTheArgumentsOfTheNodeAreNotRefused() {
         List<String> line =
                 List.of("test", "--bin", "my nodes/a - b", "--consistency-models", "a , b", "--", " \u2013x");
         List<String> ofRun = List.of("run", "e.yaml", "--node", "./a --bin \u2013x", "--label", " ");
 
-        assertEquals(line, PastedWords.repair(line, Assertions::fail));
-        assertEquals(ofRun, PastedWords.repair(ofRun, Assertions::fail));
+        assertEquals(Optional.empty(), PastedWords.mistake(line));
+        assertEquals(Optional.empty(), PastedWords.mistake(ofRun));
     }
 
     @Test

@@ -15,7 +15,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Translates a pasted {@code maelstrom test} line into the arguments of {@code glomers test}, after {@link PastedWords}. */
+/** Translates a pasted {@code maelstrom test} line into the arguments of {@code glomers test}. */
 public final class MaelstromLine {
     private static final String TEST = "test";
     private static final String BIN = "--bin";
