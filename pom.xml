@@ -65,6 +65,7 @@
     <jline.version>4.6.0</jline.version>
     <fressian.version>0.6.8</fressian.version>
     <httpcore5.version>5.4.4</httpcore5.version>
+    <scram.version>3.2</scram.version>
     <jspecify.version>1.0.1</jspecify.version>
     <jte.version>3.2.5</jte.version>
     <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version>
@@ -320,6 +321,11 @@
         <groupId>org.apache.httpcomponents.core5</groupId>
         <artifactId>httpcore5</artifactId>
         <version>${httpcore5.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.ongres.scram</groupId>
+        <artifactId>scram-client</artifactId>
+        <version>${scram.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jline</groupId>

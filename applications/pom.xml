@@ -28,6 +28,11 @@
       <artifactId>httpcore5</artifactId>
     </dependency>
     <dependency>
+      <!-- Logs in to PostgreSQL, as it does for the JDBC driver. -->
+      <groupId>com.ongres.scram</groupId>
+      <artifactId>scram-client</artifactId>
+    </dependency>
+    <dependency>
       <!-- Reads HTML as a browser does. -->
       <groupId>org.jsoup</groupId>
       <artifactId>jsoup</artifactId>
