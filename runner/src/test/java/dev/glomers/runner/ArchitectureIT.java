@@ -117,7 +117,7 @@ final class ArchitectureIT {
     private static final List<String> FOR_REPORTS = List.of(
             // Tools, locks, temporary directories, and the spelling of commands.
             "support..",
-            "process.os.{DryRun,OwnedDirectories,OwnerlessDirectories,TemporaryDirectory,Uninterrupted}",
+            "process.os.{DryRun,OwnedDirectories,TemporaryDirectory,Uninterrupted}",
             "process.os.{MachineLimits,ProcessEntry,ProcessOwner}",
             "process.program.{DirectoryShell,Launchers,SearchPath}",
             "input.compat.DisguisedNodes",

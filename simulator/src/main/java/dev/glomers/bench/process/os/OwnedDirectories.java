@@ -77,12 +77,11 @@ public final class OwnedDirectories {
         return directory;
     }
 
-    /** The orphans in {@code TMPDIR} and in Java's temporary directory, including those of earlier releases. */
+    /** The orphans in {@code TMPDIR} and in Java's temporary directory. */
     public static List<Path> orphans() {
         return Stream.of(TemporaryLocation.directory(), TemporaryLocation.OF_JAVA)
                 .distinct()
-                .flatMap(parent ->
-                        Stream.concat(orphansIn(parent).stream(), OwnerlessDirectories.abandonedIn(parent).stream()))
+                .flatMap(parent -> orphansIn(parent).stream())
                 .toList();
     }
 

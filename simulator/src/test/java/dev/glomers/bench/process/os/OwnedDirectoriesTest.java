@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,27 +36,6 @@ final class OwnedDirectoriesTest {
         }
 
         assertEquals(List.of(orphan), OwnedDirectories.orphansIn(parent));
-    }
-
-    private Path ownerless(String name) throws IOException {
-        Path directory = Files.createDirectory(parent.resolve(name));
-        Files.setLastModifiedTime(Files.writeString(directory.resolve("data"), "old"), FileTime.fromMillis(0));
-        return Files.setLastModifiedTime(directory, FileTime.fromMillis(0));
-    }
-
-    @Test
-    void aDirectoryOfAnEarlierReleaseIsAbandonedOnlyIfItIsOldAndUnused() throws IOException {
-        Path abandoned = ownerless("bench-nodes-5e1f00000000000a");
-        Files.writeString(ownerless("bench-nodes-5e1f00000000000b").resolve("data"), "new");
-        Path open = ownerless("bench-nodes-5e1f00000000000c").resolve("data");
-        ownerless("bench-nodes-of-the-user");
-
-        try (var inUse = Files.newInputStream(open)) {
-            assertEquals('o', inUse.read());
-            List<Path> expected = Files.exists(Path.of("/proc/self")) ? List.of(abandoned) : List.of();
-            assertEquals(expected, OwnerlessDirectories.abandonedIn(parent));
-        }
-        assertEquals(List.of(), OwnedDirectories.orphansIn(parent));
     }
 
     @Test
