@@ -60,6 +60,7 @@ final class ProgramFatesIT {
 
     private static final String SUITE = """
             question: Do they pass?
+            race-tests: true
             options: {node-count: 1, time-limit: 2, rate: 20}
             cases:
               - {name: 1-echo, workload: echo}

@@ -29,10 +29,22 @@ public record ChallengeCase(String name, Yaml.Mapping entries) {
     private static final String FILE = "gossip-glomers.yaml";
     private static final String ALL = "all";
     private static final Pattern NAME = Pattern.compile("[0-9][A-Za-z-]*|" + ALL);
+    private static final Map<String, List<String>> IDS_BY_WORKLOAD = Map.of(
+            "echo", List.of("1"),
+            "unique-ids", List.of("2"),
+            "broadcast", List.of("3a", "3b", "3c", "3d", "3e", "3de"),
+            "g-counter", List.of("4"),
+            "kafka", List.of("5a", "5b", "5c"),
+            "txn-rw-register", List.of("6a", "6b", "6c"));
 
     /** Whether a word has the form of a value of the key. Only {@link #read} knows whether there is such a challenge. */
     public static boolean looksLikeName(String word) {
         return NAME.matcher(word).matches();
+    }
+
+    /** Whether a test has the id and the workload of a challenge. */
+    public static boolean isChallenge(Cell cell) {
+        return IDS_BY_WORKLOAD.getOrDefault(cell.workload(), List.of()).contains(Cell.challengeOf(cell.name()));
     }
 
     /** The cases that a value of the key names. Each mistake is reported, and names none. */

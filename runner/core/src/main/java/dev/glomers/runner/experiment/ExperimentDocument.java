@@ -108,6 +108,13 @@ final class ExperimentDocument {
                 cases.stream().flatMap(each -> each.challenge().stream()).toList();
         boolean isChanged = cells.stream().anyMatch(cell -> !cell.notes().isEmpty());
         Optional<Boolean> defaultRaceTests = challenges.isEmpty() ? Optional.empty() : Optional.of(system.isEmpty());
+        boolean isCopy =
+                challenges.isEmpty() && cases.size() > 1 && cells.stream().allMatch(ChallengeCase::isChallenge);
+        boolean hasPrograms = cells.stream().anyMatch(cell -> cell.resolvedNode() instanceof NodeSpec.Command);
+        if (isCopy && hasPrograms && !entries.has(RACE_TESTS)) {
+            entries.position()
+                    .warn("the challenges without a search for races", "add race-tests: true, or race-tests: false");
+        }
         String shown = HiddenValues.hide(source, List.of(root));
         return new Experiment(
                 name,

@@ -5,10 +5,9 @@ import dev.glomers.bench.support.Enumeration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 
 /** The test options that a command line sets for the cells of an experiment. The cells keep their ids. */
-public record OptionOverrides(Map<TestOption, String> values, Predicate<Cell> isChallenge) {
+public record OptionOverrides(Map<TestOption, String> values) {
     /** These options decide what is logged, who runs the nodes and when Glomers gives up, but not what is tested. */
     static final List<TestOption> OF_MACHINE = List.of(
             TestOption.STARTUP_TIMEOUT,
@@ -48,7 +47,7 @@ public record OptionOverrides(Map<TestOption, String> values, Predicate<Cell> is
         }
         String reason = "the command line sets " + describe();
         return changed.withNote(
-                isChallenge.test(cell)
+                ChallengeCase.isChallenge(cell)
                         ? ChallengeCase.note(reason)
                         : "This test differs from its experiment, because " + reason + ".");
     }

@@ -10,7 +10,6 @@ import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.NodeSpec;
-import dev.glomers.runner.experiment.compat.ReleasedChallenges;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -61,9 +60,7 @@ public final class ChallengeRaces {
     }
 
     static List<Cell> wantedCells(Experiment experiment) {
-        return experiment.cells().stream()
-                .filter(cell -> experiment.raceTests().orElseGet(() -> ReleasedChallenges.contains(cell)))
-                .toList();
+        return experiment.raceTests().orElse(false) ? experiment.cells() : List.of();
     }
 
     private static boolean isCandidate(Cell cell, Engine engine) {

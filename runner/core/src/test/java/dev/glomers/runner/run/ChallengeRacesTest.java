@@ -9,8 +9,6 @@ import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.ExperimentFiles;
 import dev.glomers.runner.experiment.ExperimentReader;
 import dev.glomers.runner.experiment.ExperimentReader.ReadResult;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -45,17 +43,16 @@ class ChallengeRacesTest {
     }
 
     @Test
-    void aLeadingDigitDoesNotMakeAChallenge() {
-        assertEquals(List.of("3b"), wanted(CASES));
+    void theNameOfAChallengeDoesNotAskForThem() {
+        assertEquals(List.of(), wanted(CASES));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"gossip-glomers.yaml", "records.yaml"})
-    void aCopyOfTheChallengesWithoutTheKeyKeepsItsTests(String file) throws IOException {
-        Experiment copy = accepted(Files.readString(BUILT_IN.resolve(file)).replace("race-tests: true", ""));
+    @Test
+    void aCopyOfTheChallengesWithoutTheKeyGetsAWarning() {
+        String copy = START + "node: /bin/cat\ncases: [{name: 3a}, {name: 3b}]\n";
 
-        assertEquals(Optional.empty(), copy.raceTests());
-        assertEquals(copy.cells(), ChallengeRaces.wantedCells(copy));
+        assertTrue(accepted(copy).warnings().toString().contains("add race-tests: true"));
+        assertEquals(List.of(), accepted(copy + "race-tests: false").warnings());
     }
 
     @Test

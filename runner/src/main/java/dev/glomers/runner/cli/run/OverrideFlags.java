@@ -9,7 +9,6 @@ import dev.glomers.runner.experiment.CanonicalValues;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.OptionOverrides;
-import dev.glomers.runner.experiment.compat.ReleasedChallenges;
 import dev.glomers.runner.support.UserError;
 import java.util.EnumMap;
 import java.util.List;
@@ -25,7 +24,7 @@ record OverrideFlags(OptionOverrides overrides, boolean isQuick) {
     static OverrideFlags of(CommandSpec command, boolean isQuick) {
         Map<TestOption, String> values = TestOptionFlags.values(command);
         values.remove(TestOption.NEMESIS_SCRIPT);
-        return new OverrideFlags(new OptionOverrides(values, ReleasedChallenges::contains), isQuick);
+        return new OverrideFlags(new OptionOverrides(values), isQuick);
     }
 
     Set<TestOption> options() {

@@ -9,8 +9,8 @@ import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.cli.common.BarLine;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.experiment.ChallengeCase;
 import dev.glomers.runner.experiment.NodeSpec;
-import dev.glomers.runner.experiment.compat.ReleasedChallenges;
 import dev.glomers.runner.run.RunEvent;
 import dev.glomers.runner.run.RunEvent.CellEnded;
 import dev.glomers.runner.run.Timing;
@@ -56,7 +56,7 @@ final class TextProgress implements ProgressOption.Progress {
     private static boolean isUsersChallenge(Cell cell) {
         return cell.node() instanceof NodeSpec.Command
                 && cell.id().equals(cell.name())
-                && ReleasedChallenges.contains(cell);
+                && ChallengeCase.isChallenge(cell);
     }
 
     @Override

@@ -15,7 +15,6 @@ import dev.glomers.runner.experiment.IdleOptions;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.experiment.OptionOverrides;
 import dev.glomers.runner.experiment.OwnNodes;
-import dev.glomers.runner.experiment.compat.ReleasedChallenges;
 import dev.glomers.runner.run.CellTask;
 import dev.glomers.runner.run.NodeBuilds;
 import dev.glomers.runner.support.UserError;
@@ -39,8 +38,7 @@ record CellLoader(GlomersCommand command, NodeBuilds builds) {
             throw ArchivedTests.severalCells(
                     target, cells.stream().map(Cell::id).toList());
         }
-        Cell changed =
-                new OptionOverrides(values, ReleasedChallenges::contains).applyTo(cells.get(0), arguments.isQuick);
+        Cell changed = new OptionOverrides(values).applyTo(cells.get(0), arguments.isQuick);
         if (arguments.seed != null && changed.seed().isPresent()) {
             SingleTestCommand.warnOfIdle(command, "--seed", IdleOptions.FIXED_SEEDS);
         }
