@@ -298,11 +298,6 @@ public final class Simulation {
         return set("date", TestOption.DATE, start.minusNanos(start.getNano()));
     }
 
-    /** Has no effect, because each test includes the first boot of its services. */
-    public Simulation firstBoot() {
-        return set("firstBoot", TestOption.FIRST_BOOT, true);
-    }
-
     /** Gives JVMs and Python no settings that make their starts cheaper. See docs/machine.md. */
     public Simulation plainRuntimes() {
         return set("plainRuntimes", TestOption.PLAIN_RUNTIMES, true);

@@ -102,7 +102,7 @@ final class TestPlanTest {
                                             100 + option.label().chars().sum() % 800);
                     });
         }
-        values.keySet().removeAll(List.of(TestOption.NODE_COUNT, TestOption.CONCURRENCY, TestOption.FIRST_BOOT));
+        values.keySet().removeAll(List.of(TestOption.NODE_COUNT, TestOption.CONCURRENCY));
 
         assertEquals(
                 values, shop(APPLICATION).toBuilder().options(values).build().values());

@@ -1,6 +1,5 @@
 package dev.glomers.bench.session;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.BenchRun;
@@ -18,8 +17,7 @@ class FirstBootIT {
     Path directory;
 
     @Test
-    void aServiceThatDoesNotWaitForItsMigrationMissesItsFilesWithAndWithoutTheOption()
-            throws IOException, InterruptedException {
+    void aServiceThatDoesNotWaitForItsMigrationMissesItsFiles() throws IOException, InterruptedException {
         StepsImage.write(directory);
         Files.writeString(directory.resolve("system.yaml"), """
                 workload: {client: client}
@@ -29,14 +27,13 @@ class FirstBootIT {
                   client: {image: steps.tar, command: ["sleep:1"]}
                 """);
 
-        String log = logOfApp("");
+        String log = logOfApp();
 
         assertTrue(log.strip().endsWith("read:/v/step: ENOENT"), log);
-        assertEquals(log, logOfApp(" --first-boot"));
     }
 
-    private String logOfApp(String flags) {
-        String command = "test -w system.yaml --bin system.yaml --seed 1" + flags;
+    private String logOfApp() {
+        String command = "test -w system.yaml --bin system.yaml --seed 1";
         return BenchRun.of(directory, List.of(command.split(" ", -1))).text("node-logs/app.log");
     }
 }

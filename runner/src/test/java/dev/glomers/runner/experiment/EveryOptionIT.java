@@ -189,8 +189,7 @@ final class EveryOptionIT {
                         TestOption.NEMESIS_TARGETS,
                         TestOption.FIRST_WRITES,
                         TestOption.FILE_SYSTEM,
-                        TestOption.CORRUPT_NODES,
-                        TestOption.FIRST_BOOT),
+                        TestOption.CORRUPT_NODES),
                 never);
     }
 

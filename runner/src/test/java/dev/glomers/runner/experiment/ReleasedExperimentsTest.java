@@ -29,7 +29,7 @@ class ReleasedExperimentsTest {
     @Test
     void aScenarioOfAnEarlierManualFindsItsWorkloadAndItsNode(@TempDir Path directory) throws IOException {
         Path scenario = Files.writeString(directory.resolve("lost.txt"), """
-                test -w experiments/servers/acknowledged.yaml --bin experiments/servers/redis.py --node-count 3
+                test -w experiments/servers/acknowledged.yaml --bin experiments/servers/redis.py --node-count 3 --first-boot
                 1000 client 1 add 0
                 """);
 

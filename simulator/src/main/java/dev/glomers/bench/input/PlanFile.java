@@ -151,6 +151,7 @@ final class PlanFile {
         if (schema.intValue() == 1) {
             PlanMigration.fromSchema1(plan);
         }
+        PlanMigration.removeFormerOptions(plan);
         return plan;
     }
 

@@ -161,7 +161,6 @@ record OptionValues(Map<TestOption, String> texts) {
             case SPLIT_TCP -> String.valueOf(plan.settings().environment().splitsTcp());
             case DATE -> plan.date().toString();
             case FAULT_MODEL -> plan.faultModel().label();
-            case FIRST_BOOT -> option.defaultValue();
             case PLAIN_RUNTIMES -> String.valueOf(plan.settings().environment().hasPlainRuntimes());
             case PREEMPT -> String.valueOf(plan.settings().environment().preempts());
             case NEMESIS -> String.join(",", faults.labels());

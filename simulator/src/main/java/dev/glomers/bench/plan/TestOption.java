@@ -79,7 +79,6 @@ public enum TestOption {
     USER(ACCOUNT, ""),
     DATE(OptionType.DATE, StartDate.USUAL.toString()),
     FAULT_MODEL(OptionType.FAULT_MODEL, FaultModel.LATEST.label()),
-    FIRST_BOOT(SWITCH, "false"),
     PLAIN_RUNTIMES(SWITCH, "false"),
     STARTUP_TIMEOUT(whole(Unit.SECONDS, false, 1_000_000), ""),
     COMPUTE_LIMIT(whole(Unit.SECONDS, false, 1_000_000), ""),

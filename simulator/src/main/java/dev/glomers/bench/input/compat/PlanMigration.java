@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Converts the JSON of a plan from schema 1 to schema 2. It leaves values of the wrong type to the reader's errors.
+ * Brings the JSON of a stored plan into the current format. It leaves values of the wrong type to the reader's errors.
  *
  * <p>Outside an image, schema 1 describes a service with {@code init} as {@code /bin/sh} with a script. Such a launch is
  * still valid, and stays as it is, so that a stored failure keeps its history.
@@ -35,6 +35,13 @@ public final class PlanMigration {
                             .orElse(jar)
                             .toString());
         });
+    }
+
+    /** Releases up to 1.8 stored the option {@code first-boot}, which had no effect. */
+    public static void removeFormerOptions(ObjectNode plan) {
+        if (plan.path("settings") instanceof ObjectNode settings) {
+            settings.remove("first-boot");
+        }
     }
 
     public static void fromSchema1(ObjectNode plan) {
