@@ -25,7 +25,7 @@ if [[ -x build/logging-go ]]; then nodes+=(build/logging-go); else skip 'the nod
 for node in "${nodes[@]}"; do
   silent=$(latencies "$node")
   expect "a log line moves no response of $node" "$silent" "$(latencies "$node" log)"
-  expect "nor if threads are descheduled" "$(latencies -y "$node")" "$(latencies -y "$node" log)"
+  expect "nor if threads are descheduled" "$(latencies -Y "$node")" "$(latencies -Y "$node" log)"
   expect "a sleep of 1 ms delays the response of $node" '1000 10' "$(grep '^1000 ' <<<"$silent")"
 done
 summarize

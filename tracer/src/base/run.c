@@ -3,5 +3,4 @@
 
 uint64_t seed = 1;
 bool is_controlled;
-bool has_earlier_model;
 struct counters counters;

@@ -12,9 +12,6 @@ extern uint64_t seed;
 // This is true if the command is a node, which another program controls through the protocol.
 extern bool is_controlled;
 
-// This is true if faults must have the effects that they had up to Glomers 1.3, on which stored failures depend.
-extern bool has_earlier_model;
-
 // Syscalls with lower numbers than this are counted.
 enum { MAX_COUNTED_SYSCALL = 512 };
 

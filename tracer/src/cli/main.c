@@ -53,7 +53,7 @@ enum { MAX_OWN_DIRECTORIES = 8 };
 
 static const char usage[] =
     "usage: virtual-time [-s SEED] [-t NANOS] [-e SECONDS] [-p N] [-b CPU] [-r REPORT]\n"
-    "                    [-O NANOS] [-Z NANOS] [-W NANOS] [-P] [-y|-Y] [-X N] [-G NAME=VALUE]...\n"
+    "                    [-O NANOS] [-Z NANOS] [-W NANOS] [-Y] [-X N] [-G NAME=VALUE]...\n"
     "                    [-n [-a ADDRESS [-w|-l] [-i POLICY] [-u FILE]]]\n"
     "                    [-U UID:GID] [-f HOSTS] [-c SECONDS] [-H NAME [-B N] [-m DIRECTORY] [-o DIRECTORY]... [-k PATH]...\n"
     "                    [-g DIRECTORY]... [-I ROOT [-A IDS] [-S TABLE] [-V VOLUME]...] [-j MODE] [-J OPTION]...]\n"
@@ -68,9 +68,7 @@ static const char usage[] =
     "  -O  how far a fault has set the wall clock ahead, or back if it is negative\n"
     "  -Z  when the machine was last rebooted, so that its monotonic clocks began again\n"
     "  -W  with -H: what the wall clock showed when the node's previous life last ran, in nanoseconds since 1970\n"
-    "  -P  faults have the effects that they had up to Glomers 1.3\n"
     "  -Y  a node's threads sometimes lose the processor before they print to stdout or stderr\n"
-    "  -y  as -Y, but only before write(1, ...), as in Glomers 1.7\n"
     "  -X  programs see this many processors\n"
     "  -G  sets an environment variable, unless it is set\n"
     "  -p  runs everything on one CPU: the nth of those that it may use, from 0\n"
@@ -150,8 +148,7 @@ struct options {
     const char *host_name, *machine_directory, *address, *more_hosts, *registry, *image;
     const char *timed_directory, *disk_directory, *own_directories[MAX_OWN_DIRECTORIES];
     int own_directory_count, processors;
-    enum descheduling deschedules;
-    bool compares, cuts_power, is_node, has_address, needs_test_network, needs_loopback;
+    bool deschedules, compares, cuts_power, is_node, has_address, needs_test_network, needs_loopback;
     nanos start, date;
     int64_t clock_offset, uptime_offset;
     uint64_t startup_cpu;
@@ -162,7 +159,7 @@ static struct options parse_options(int argc, char **argv) {
     struct options options = {.policy = "refuse", .date = DEFAULT_DATE, .startup_cpu = ANY_CPU};
     for (int option;
          (option = getopt(argc, argv,
-                          "+s:t:e:O:Z:W:PyYX:G:p:b:r:na:wli:u:U:f:T:d:D:E:F:c:H:B:m:o:k:g:I:A:S:V:j:J:R:M:L:K:CNv"))
+                          "+s:t:e:O:Z:W:YX:G:p:b:r:na:wli:u:U:f:T:d:D:E:F:c:H:B:m:o:k:g:I:A:S:V:j:J:R:M:L:K:CNv"))
          > 0;) {
         switch (option) {
         case 's': seed = parse_number(optarg); break;
@@ -171,9 +168,7 @@ static struct options parse_options(int argc, char **argv) {
         case 'O': options.clock_offset = (int64_t) parse_number(optarg); break;
         case 'Z': options.uptime_offset = (int64_t) (UPTIME_AFTER_REBOOT - FIRST_UPTIME - parse_number(optarg)); break;
         case 'W': end_of_earlier_life = parse_number(optarg); break;
-        case 'P': has_earlier_model = true; break;
-        case 'y': options.deschedules = STDOUT_WRITES; break;
-        case 'Y': options.deschedules = ALL_OUTPUT; break;
+        case 'Y': options.deschedules = true; break;
         case 'X': options.processors = parse_processors(optarg); break;
         case 'G': set_default_variable(optarg); break;
         case 'p': pin_to_cpu(parse_number(optarg)); break;

@@ -43,7 +43,6 @@ struct service {
     char **check;      // The words of the readiness command, followed by null.
     char *ready_text;  // Without a check, a service that has this text runs only once.
     bool restarts_on_failure, restarts_always;
-    bool never_backs_off;
     bool is_process_one;
     bool may_exit;  // The node stays idle after the command has exited with 0.
 };
@@ -68,7 +67,7 @@ static void parse_service(int argc, char **argv, struct service *service) {
     char **word = service->check = calloc((size_t) argc, sizeof(char *));
     char **mount = service->tmpfs_mounts = calloc((size_t) argc, sizeof(char *));
     if (!file || !word || !mount) stop("read", "the options");
-    for (int option; (option = getopt(argc, argv, "+I:1e:f:i:w:t:r:sx")) > 0;) {
+    for (int option; (option = getopt(argc, argv, "+I:1e:f:i:w:t:r:x")) > 0;) {
         switch (option) {
         case 'I': service->image_directory = take(optarg); break;
         case '1': service->is_process_one = true; break;
@@ -77,7 +76,6 @@ static void parse_service(int argc, char **argv, struct service *service) {
         case 'i': service->init = take(optarg); break;
         case 'w': *word++ = take(optarg); break;
         case 't': service->ready_text = take(optarg); break;
-        case 's': service->never_backs_off = true; break;
         case 'x': service->may_exit = true; break;
         case 'r':
             service->restarts_always = !strcmp(optarg, "always");
@@ -275,7 +273,7 @@ static int supervise(const struct service *service) {
         if (!restarts) return code;
         // The controller counts these lines.
         fprintf(stderr, "The restart policy applies to the exit status %d.\n", code);
-        sleep(service->never_backs_off ? 1 : back_off(&loop, code));
+        sleep(back_off(&loop, code));
         if (service->image_directory) reset_tmpfs_mounts(service);
         if (*service->check) check_in_background(service);
     }

@@ -111,12 +111,10 @@ void set_clock_forward(nanos time) {
 }
 
 void set_wall_clock(int64_t offset, nanos time) {
-    if (!has_earlier_model) {
-        // Files keep the times that the clock showed when they were written.
-        record_all_writes();
-        set_clock_forward(time);
-        move_wall_clock_deadlines(offset - shared->clock_offset);
-    }
+    // Files keep the times that the clock showed when they were written.
+    record_all_writes();
+    set_clock_forward(time);
+    move_wall_clock_deadlines(offset - shared->clock_offset);
     shared->clock_offset = offset;
 }
 

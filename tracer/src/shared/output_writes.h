@@ -6,15 +6,9 @@
 
 #include <stdbool.h>
 #include <stdint.h>
-#include <unistd.h>
 
 // A thread is descheduled before one in this many writes.
 enum { WRITES_PER_DESCHEDULING = 32 };
-
-// Any descriptor may be a duplicate of stdout or stderr. The tracer finds that out once the draw has chosen a write.
-static inline bool may_be_output(int fd) {
-    return shared->deschedules == ALL_OUTPUT || (shared->deschedules == STDOUT_WRITES && fd == STDOUT_FILENO);
-}
 
 // Returns until when a thread has to wait before it writes this many bytes, which is mostly not at all. The wait
 // outlasts the step, so that a node can get more input meanwhile.

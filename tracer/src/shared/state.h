@@ -90,13 +90,6 @@ enum resumption {
     RESUME_SCHEDULE,   // The shim looks for the next thread to run, while this thread stays blocked.
 };
 
-// Says before which writes a thread can lose the processor. syscalls/descheduling.h describes that.
-enum descheduling {
-    NO_WRITES,      // A thread keeps the processor.
-    STDOUT_WRITES,  // Only `write` to the descriptor 1 counts, as in the fault model 5.
-    ALL_OUTPUT,     // Every write to stdout or stderr counts, with any syscall and any descriptor.
-};
-
 // Holds the number and the arguments of a syscall.
 struct syscall {
     uint64_t number, args[6];
@@ -197,7 +190,7 @@ struct shared_memory {
     nanos steps_end;                // The shim may begin a new step for a deadline before this time.
     bool has_output;                // The node had unread output when the shim last looked.
     bool is_observed;               // The shim must report each call that it answers, with ANSWERED_IN_SHIM.
-    enum descheduling deschedules;  // A thread can lose the processor before these writes.
+    bool deschedules;               // A thread can lose the processor before it prints.
     int shim_write_limit;           // The shim may execute writes to the file descriptors below this one.
     int processors;                 // Programs see this many processors. With 0, they see those of the host.
     int step_count;                 // The shim has begun this many steps that are not yet reported.

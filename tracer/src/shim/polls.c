@@ -39,7 +39,7 @@ bool shim_read(struct thread *t, struct syscall *call) {
 bool shim_write(struct syscall *call) {
     struct pollfd polled = {(int) call->args[0], POLLOUT, 0};
     uint64_t length = call->args[2];
-    if (polled.fd >= shared->shim_write_limit || !may_be_output(polled.fd)) return false;
+    if (polled.fd >= shared->shim_write_limit || !shared->deschedules) return false;
     if (length > PIPE_BUF || draw_end_of_descheduling(length) > shared->now) return false;
     poll_now(&polled, 1);
     if (polled.revents != POLLOUT) return false;

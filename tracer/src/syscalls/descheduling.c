@@ -15,6 +15,7 @@
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/uio.h>
+#include <unistd.h>
 
 static bool has_sibling(const struct thread *t) {
     FOR_EACH_THREAD (other)
@@ -26,7 +27,7 @@ static bool has_sibling(const struct thread *t) {
 static bool belongs_to_node(const struct thread *t) { return is_controlled || t->process != processes; }
 
 bool may_print(long number) {
-    return shared->deschedules == ALL_OUTPUT && (number == SYS_write || number == SYS_writev || number == SYS_pwritev2);
+    return shared->deschedules && (number == SYS_write || number == SYS_writev || number == SYS_pwritev2);
 }
 
 // Returns zeros if the descriptor is closed.
@@ -38,7 +39,7 @@ static struct file_id file_of(const struct process *p, int fd) {
 }
 
 void note_output_files(struct process *p) {
-    if (shared->deschedules != ALL_OUTPUT) return;
+    if (!shared->deschedules) return;
     p->output_files[0] = file_of(p, STDOUT_FILENO);
     p->output_files[1] = file_of(p, STDERR_FILENO);
 }
@@ -73,7 +74,7 @@ static int shim_write_limit(void) {
 bool deschedule_writer(struct thread *t) {
     int fd = (int) syscall_arg(t, 0);
     bool is_plain_write = syscall_number(t) == SYS_write;
-    if (!(is_plain_write || may_print(syscall_number(t))) || !may_be_output(fd)) return false;
+    if (!may_print(syscall_number(t))) return false;
     shared->shim_write_limit = shim_write_limit();
     if (is_plain_write && redirect_to_shim(t)) return true;
     nanos end = draw_end_of_descheduling(length_of_write(t));

@@ -457,16 +457,6 @@ static void add_ioctl_rule(struct filter *f) {
     add_return(f, SECCOMP_RET_ERRNO | ENOTTY);
 }
 
-// Stops a write to stdout, so that its instruction is redirected to the shim.
-static void add_stdout_rule(struct filter *f) {
-    enum { LENGTH = 4 };
-    if (shared->deschedules != STDOUT_WRITES) return;
-    add_test(f, BPF_JEQ, SYS_write, LENGTH);
-    add_load(f, offsetof(struct seccomp_data, args[0]));
-    add_return_if_equal(f, STDOUT_FILENO, SECCOMP_RET_TRACE);
-    add_load(f, offsetof(struct seccomp_data, nr));
-}
-
 // Lets a write to a standard stream pass, if it would stop only because other writes take time.
 static void add_stream_rule(struct filter *f, int number) {
     enum { LENGTH = 4 };
@@ -530,7 +520,6 @@ bool install_seccomp_filter(void) {
     add_load(&f, offsetof(struct seccomp_data, nr));
     add_conditional_rules(&f);
     add_ioctl_rule(&f);
-    add_stdout_rule(&f);
     add_stream_rule(&f, SYS_write);
     add_stream_rule(&f, SYS_writev);
     add_actions(&f);

@@ -2,7 +2,6 @@ package dev.glomers.bench;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.glomers.bench.sim.FaultModel;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -56,25 +55,16 @@ class ClockFaultsIT {
     @ParameterizedTest
     @CsvSource({"-3000, 8", "2000, 3", "86400000, 1"})
     void onlyWaitsForATimeOfTheWallClockFollowIt(long offsetMs, int seconds) {
-        assertWaits(seconds, FaultModel.LATEST, "1000 start-clock-jump n0 {:offset-ms " + offsetMs + "}\n");
-    }
-
-    @Test
-    void waitsKeepTheirLengthInASavedTestOfAnEarlierRelease() {
-        assertWaits(5, FaultModel.V1, "1000 start-clock-jump n0\n");
+        assertWaits(seconds, "1000 start-clock-jump n0 {:offset-ms " + offsetMs + "}\n");
     }
 
     @Test
     void waitsKeepTheirLengthAfterALateReboot() {
-        assertWaits(
-                5,
-                FaultModel.LATEST,
-                "1000 start-power-failure n0\n60000 stop-power-failure\n70000 client 0 read nil\n");
+        assertWaits(5, "1000 start-power-failure n0\n60000 stop-power-failure\n70000 client 0 read nil\n");
     }
 
-    private void assertWaits(int wallSeconds, FaultModel model, String events) {
-        BenchRun run = DiskRuns.scenarioWith(
-                directory, "--fault-model " + model.label(), events, DiskRuns.fixture("waits.py"));
+    private void assertWaits(int wallSeconds, String events) {
+        BenchRun run = DiskRuns.scenario(directory, events, DiskRuns.fixture("waits.py"));
 
         List<String> expected = List.of(
                 "monotonic duration 5",

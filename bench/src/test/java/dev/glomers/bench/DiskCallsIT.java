@@ -41,13 +41,6 @@ class DiskCallsIT {
         assertEquals(first, flushingStore("--latency 1", "write", "wrong").text("history.edn"));
     }
 
-    @Test
-    void callsTakeNoTimeInASavedTestOfAnEarlierRelease() {
-        BenchRun run = flushingStore("--fault-model 1", "fsync", "wrong");
-
-        assertEquals(0, run.exitCode(), run::toString);
-    }
-
     @ParameterizedTest
     @CsvSource({"syncfs-of-storage, 0", "syncfs-of-shm, 1", "syncfs-of-pipe, 1", "fsync-of-path, 1"})
     void aSyncOfSomethingElseMakesNothingDurable(String sync, String lost) {

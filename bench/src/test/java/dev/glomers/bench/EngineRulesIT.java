@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node meets the rules of the latest fault model, and a stored test keeps those of its own. */
+/** A node meets the rules that both engines share. */
 class EngineRulesIT {
     private static final Path CORPUS = Path.of("../measurements/official-verdicts/third");
     private static final String MANY_IDS =
@@ -35,12 +35,9 @@ class EngineRulesIT {
         return BenchRun.of(directory, "test --bin " + node.toAbsolutePath().normalize() + " --seed 1 " + options);
     }
 
-    private void assertExitCodes(int now, int inModel5, Path node, String options) {
-        BenchRun latest = run(node, options);
-        assertEquals(now, latest.exitCode(), latest::toString);
-
-        BenchRun stored = run(node, options + " --fault-model 5");
-        assertEquals(inModel5, stored.exitCode(), stored::toString);
+    private void assertExitCode(int expected, Path node, String options) {
+        BenchRun run = run(node, options);
+        assertEquals(expected, run.exitCode(), run::toString);
     }
 
     private Path script(String text) throws IOException {
@@ -52,13 +49,13 @@ class EngineRulesIT {
     @Tag("short")
     @Test
     void aPoolWithOneThreadForEachProcessorDoesNotStarve() {
-        assertExitCodes(0, 1, CORPUS.resolve("worker_per_processor.py"), "-w broadcast --node-count 3 --time-limit 3");
+        assertExitCode(0, CORPUS.resolve("worker_per_processor.py"), "-w broadcast --node-count 3 --time-limit 3");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"unlocked_writev.py", "unlocked_dup.py"})
     void threadsMixTheirLinesHoweverTheyPrint(String node) {
-        assertExitCodes(1, 0, CORPUS.resolve(node), MANY_IDS);
+        assertExitCode(1, CORPUS.resolve(node), MANY_IDS);
     }
 
     @Test

@@ -84,7 +84,6 @@ class LikeMaelstromIT {
         double staggered = medianStableMillis(run(test + " -- --stagger 3"));
 
         assertTrue(medianStableMillis(run(test + " -- --stagger 0")) < 1.25 * staggered);
-        assertTrue(medianStableMillis(run(test + " --fault-model 3 -- --stagger 0")) > 1.25 * staggered);
     }
 
     @Test
@@ -125,11 +124,10 @@ class LikeMaelstromIT {
         assertEquals(5 * 4, greeted.size());
     }
 
-    @ParameterizedTest
-    @CsvSource({"4, 198", "3, 200"})
-    void twoHopsOf100MillisTakeLessThan200(int model, long leastMillis) {
+    @Test
+    void twoHopsOf100MillisTakeLessThan200() {
         History history = run("test -w echo --node-count 2 --concurrency 1 --rate 3 --time-limit 10 --latency 100"
-                        + " --seed 1 --fault-model " + model + node("hop.py"))
+                        + " --seed 1" + node("hop.py"))
                 .history();
 
         List<Long> nanos = history.clientOps()
@@ -137,7 +135,7 @@ class LikeMaelstromIT {
                 .map(op -> op.timeNanos() - history.invocation(op).orElseThrow().timeNanos())
                 .sorted()
                 .toList();
-        assertEquals(leastMillis, nanos.get(nanos.size() / 2) / MILLI);
+        assertEquals(198, nanos.get(nanos.size() / 2) / MILLI);
     }
 
     @Tag("short")
@@ -147,7 +145,6 @@ class LikeMaelstromIT {
         "kill --time-limit 20 --nemesis-interval 2, kill, 2000",
         "kill --time-limit 20 --nemesis-warmup 1, kill, 1000",
         "kill --time-limit 20 --nemesis-warmup 0, kill, 0",
-        "kill --time-limit 20 --fault-model 3, kill, 0",
         "pause --time-limit 20, pause, 0",
         "'kill,partition --time-limit 20', start-partition, 0"
     })

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.plan.StartDate;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,16 +61,5 @@ class MachineFaultsIT {
 
         long start = StartDate.USUAL.getEpochSecond();
         assertTrue(run.text("node-logs/n0.log").lines().anyMatch(time -> Long.parseLong(time) < start), run::toString);
-    }
-
-    @Test
-    void theClockIsAnHourAheadInASavedTestOfAnEarlierRelease(@TempDir Path directory) {
-        BenchRun run = run(directory, "clock-jump", " --fault-model 1");
-
-        List<Long> times =
-                run.text("node-logs/n0.log").lines().map(Long::valueOf).toList();
-        long first = times.get(0);
-        assertTrue(times.stream().anyMatch(time -> time > first + 3_600), run::toString);
-        assertTrue(times.get(times.size() - 1) < first + 3_600, run::toString);
     }
 }

@@ -48,14 +48,11 @@ class OfficialVerdictsIT {
             one_read.py        | -w echo --node-count 1 --rate 10 --time-limit 10                                        | Read stdin line by line
             unlocked_stdout.py | -w unique-ids --node-count 1 --concurrency 8 --rate 1000 --time-limit 2 --availability total | with a lock
             """)
-    void aMistakeFailsAndIsNamedButAStoredTestReplaysAsBefore(String node, String options, String advice) {
+    void aMistakeFailsAndIsNamed(String node, String options, String advice) {
         BenchRun run = run(CORPUS.resolve(node), options + " --seed 1");
 
         assertNotEquals(0, run.exitCode(), run::toString);
         assertTrue(says(run, advice), run::toString);
-        assertEquals(
-                0,
-                run(CORPUS.resolve(node), options + " --seed 1 --fault-model 4").exitCode());
     }
 
     @Test

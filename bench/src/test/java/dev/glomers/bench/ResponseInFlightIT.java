@@ -16,9 +16,8 @@ class ResponseInFlightIT {
     Path directory;
 
     @ParameterizedTest
-    @CsvSource({"wrong, '', 1", "correct, '', 0", "wrong, '# Events: time in ms, who, what.', 0"})
-    void anAcknowledgementBeforeItsSyncShowsUnlessTheScenarioIsOfAnEarlierRelease(
-            String variant, String heading, int lost) throws IOException {
+    @CsvSource({"wrong, 1", "correct, 0"})
+    void anAcknowledgementBeforeItsSyncShows(String variant, int lost) throws IOException {
         Files.writeString(directory.resolve("system.yaml"), """
                 services:
                   store: {command: [%s, "%s", %s]}
@@ -33,14 +32,13 @@ class ResponseInFlightIT {
                         DiskRuns.PYTHON, DiskRuns.fixture("http_store.py"), variant));
         Files.writeString(directory.resolve("scenario.txt"), """
                 test --system ./system.yaml --concurrency 1
-                %s
                 500 client 0 add 1
                 1000 start-power-failure store {:during-sync 1}
                 1010 client 0 add 2
                 2000 stop-power-failure
                 9000 client 0 read nil {:final? true}
                 * -> * 5ms
-                """.formatted(heading));
+                """);
 
         BenchRun run = BenchRun.of(directory, List.of("test", "--scenario", "scenario.txt"));
 

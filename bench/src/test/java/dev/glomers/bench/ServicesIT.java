@@ -135,13 +135,12 @@ class ServicesIT {
     }
 
     @Test
-    void aRestartLoopBacksOffExceptInEarlierFaultModels() throws IOException {
+    void aRestartLoopBacksOff() throws IOException {
         String system = APP + "  worker: {command: [sh, -c, 'echo started; exit 3'], restart: on-failure}\n"
                 + "  slow: {command: [sh, -c, 'sleep 50; echo up; exec sleep 999'], ready: {log: up}}\n";
 
         long starts = countStarts(test(system, "--startup-timeout", "60"));
         assertTrue(starts > 15 && starts < 25, starts + " starts");
-        assertTrue(countStarts(test(system, "--startup-timeout", "60", "--fault-model", "3")) > 45);
     }
 
     private static long countStarts(BenchRun run) throws IOException {

@@ -65,11 +65,10 @@ class TornWriteIT {
         assertTrue(run.console().replaceAll("\\s+", " ").contains("the :seed of kill needs :torn"), run::toString);
     }
 
-    @ParameterizedTest
-    @CsvSource({"2, false", "3, true"})
-    void theTornKillsOfTheNemesisHaveSeedsUnlessTheFaultModelIsOld(int model, boolean hasSeed) {
+    @Test
+    void theTornKillsOfTheNemesisHaveSeeds() {
         String flags = "--node-count 1 --concurrency 10 --rate 50 --time-limit 6 --seed 2 --nemesis kill"
-                + " --nemesis-interval 0.2 --nemesis-timing episodes --fault-model " + model;
+                + " --nemesis-interval 0.2 --nemesis-timing episodes";
 
         BenchRun run = DiskRuns.test(directory, flags, STORE, "write", "repair");
 
@@ -80,7 +79,7 @@ class TornWriteIT {
                 .distinct()
                 .toList();
         assertEquals(0, run.exitCode(), run::toString);
-        assertEquals(List.of(hasSeed), seeded);
+        assertEquals(List.of(true), seeded);
     }
 
     @Test

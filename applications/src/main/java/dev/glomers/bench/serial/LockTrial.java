@@ -42,7 +42,7 @@ final class LockTrial {
     /** Returns the refusal of a write that follows this round, which must be the latest one. */
     Optional<Op> probe(PairRounds.Result result) throws InterruptedException {
         // Without a set-up, all rounds share their resources, and the Aftermath finds a lock.
-        if (setUp.isEmpty() || !test.plan.faultModel().probesForLocks()) {
+        if (setUp.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(rounds.followUp(result.run(), writerOf(result))).filter(op -> op.type() != OpType.OK);

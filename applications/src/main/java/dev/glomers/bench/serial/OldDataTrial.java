@@ -88,7 +88,7 @@ final class OldDataTrial {
                 .distinct()
                 .filter(request -> !test.graph.get(request).isRead() && mustLast(List.of(request)))
                 .toList();
-        if (test.looksAgain() && !test.volatileRequests().contains(SerialChecker.SETUP)) {
+        if (!test.volatileRequests().contains(SerialChecker.SETUP)) {
             findSuspects(lasting);
             confirmSuspects();
         }

@@ -198,7 +198,7 @@ final class PairRounds {
         run.read();
         Optional<Op> unserved =
                 comparison.unservedRead(run.round().last()).filter(read -> RoundOps.isDenial(RoundOps.status(read)));
-        if (unserved.isPresent() && test.looksAgain()) {
+        if (unserved.isPresent()) {
             // All fields of that read would seem to change with any restart.
             throw UntriedException.of(unserved.get(), "after a restart");
         }

@@ -63,7 +63,7 @@ final class PairTrial {
         this.locks = new LockTrial(test, task, rounds, observations);
         this.seed = task.seed(test.plan);
         this.isOfRead = test.graph.get(pair.request(Side.A)).isRead();
-        this.isReadAgain = test.looksAgain() && !pair.isLate();
+        this.isReadAgain = !pair.isLate();
         this.observations = observations;
     }
 

@@ -1,7 +1,6 @@
 package dev.glomers.bench.serial;
 
 import dev.glomers.bench.application.PairRun;
-import dev.glomers.bench.sim.FaultModel;
 import dev.glomers.bench.support.Enumeration;
 import dev.glomers.bench.workload.RoundClient;
 import dev.glomers.checkers.Obligation;
@@ -18,8 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.LongFunction;
-import java.util.stream.IntStream;
 
 /**
  * All pairs of a workload, divided among the tests of consecutive seeds. First come those that a hunt owes: each write
@@ -49,7 +46,7 @@ final class Pairs {
     private final List<List<Pair>> firstPass;
     private final List<List<Pair>> laterPass;
 
-    Pairs(RequestGraph graph, long seed, long timeLimitSeconds, FaultModel model) {
+    Pairs(RequestGraph graph, long seed, long timeLimitSeconds) {
         this.graph = graph;
         // Hunts count from 1, but a scenario without a seed has 0.
         this.seed = seed == 0 ? 1 : seed;
@@ -73,9 +70,8 @@ final class Pairs {
                 }
             }
         }
-        LongFunction<List<List<Pair>>> divide = model.dividesPairsByWrite() ? this::divided : this::dividedAsInV2;
-        this.firstPass = divide.apply((long) (timeLimitSeconds / SECONDS_PER_QUICK_PAIR));
-        this.laterPass = divide.apply(timeLimitSeconds / SECONDS_PER_PAIR);
+        this.firstPass = divided((long) (timeLimitSeconds / SECONDS_PER_QUICK_PAIR));
+        this.laterPass = divided(timeLimitSeconds / SECONDS_PER_PAIR);
     }
 
     /** The pairs of each test of a pass. Those that one write owes stay together, since they share its survey. */
@@ -91,20 +87,6 @@ final class Pairs {
             current.add(pair);
         }
         return tests.stream().map(this::selfRacesFirst).toList();
-    }
-
-    /** The division for fault models before {@link FaultModel#V3}. A stored seed must keep its pairs to fail again. */
-    private List<List<Pair>> dividedAsInV2(long pairsPerTest) {
-        List<Pair> ranked = all.keySet().stream()
-                .sorted(Comparator.comparing(
-                        pair -> isOwed(pair) ? Closeness.NEAREST : all.getOrDefault(pair, Closeness.DISTANT)))
-                .toList();
-        int count = testsWith(pairsPerTest);
-        return IntStream.range(0, count)
-                .mapToObj(part -> ranked.subList(part * all.size() / count, (part + 1) * all.size() / count).stream()
-                        .sorted(Comparator.comparing(Pair::isSingle).thenComparing(Pair::hasEqualValues))
-                        .toList())
-                .toList();
     }
 
     private int testsWith(long pairsPerTest) {

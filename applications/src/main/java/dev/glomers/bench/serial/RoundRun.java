@@ -382,8 +382,7 @@ final class RoundRun {
 
     /** Whether a request is turned away that was not when the round first sent it. */
     boolean mayLackSession(Op op) {
-        return test.looksAgain()
-                && RoundOps.isDenial(RoundOps.status(op))
+        return RoundOps.isDenial(RoundOps.status(op))
                 && op.type() != OpType.OK
                 && test.working.contains(op.f())
                 && earlier(op).limit(1).noneMatch(first -> RoundOps.status(first) == RoundOps.status(op));

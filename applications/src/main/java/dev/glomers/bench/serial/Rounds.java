@@ -75,11 +75,6 @@ final class Rounds {
         this.ids = new ResourceIds(graph, actors.sender(Side.A));
     }
 
-    /** Whether rounds log in again after a wait, and are read again later. The stored tests of earlier releases do neither. */
-    boolean looksAgain() {
-        return plan.faultModel().revisitsRounds();
-    }
-
     /** How long a wrong outcome must last. */
     long patienceNanos() {
         return recoveryLimit.orElse(PATIENCE).toNanos();

@@ -57,7 +57,7 @@ public final class SerialRun implements PairRun {
         this.workload = workload;
         this.client = (RoundClient) workload.client().get();
         this.graph = new RequestGraph(client.requests());
-        this.all = new Pairs(graph, plan.seed(), plan.timeLimitSeconds(), plan.faultModel());
+        this.all = new Pairs(graph, plan.seed(), plan.timeLimitSeconds());
         this.hasScenario = scenario.isPresent();
         this.triesAllWrites = plan.faults().firstWrites().contains(ALL_WRITES);
         this.first = hasScenario ? List.of() : all.owed(plan.faults().firstWrites());

@@ -73,7 +73,7 @@ final class Trials {
 
     /** Lets caches expire, and repeats the trials that have read too early. */
     void holdWithLateReads(List<Task> tasks) throws InterruptedException {
-        if (!test.looksAgain() || tasks.isEmpty() || test.actors.isSystemDown()) {
+        if (tasks.isEmpty() || test.actors.isSystemDown()) {
             return;
         }
         test.actors.sleep(test.patienceNanos());

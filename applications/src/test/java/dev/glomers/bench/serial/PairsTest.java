@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.bench.application.PairRun;
 import dev.glomers.bench.input.lookup.WrittenWorkloads;
 import dev.glomers.bench.scenario.Scenario;
-import dev.glomers.bench.sim.FaultModel;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.RoundClient;
 import dev.glomers.bench.workload.Workload;
@@ -59,9 +58,9 @@ class PairsTest {
     @Test
     void consecutiveSeedsTryEachRelatedPairOnceAndScenariosKeepThem() {
         RequestGraph graph = graph(SHOP);
-        List<Pair> all = new Pairs(graph, 1, 1000, FaultModel.LATEST).ofTest();
+        List<Pair> all = new Pairs(graph, 1, 1000).ofTest();
         List<Pair> divided = LongStream.range(7, 7L + all.size())
-                .mapToObj(seed -> new Pairs(graph, seed, 1, FaultModel.LATEST).ofTest())
+                .mapToObj(seed -> new Pairs(graph, seed, 1).ofTest())
                 .flatMap(List::stream)
                 .toList();
         assertEquals(Set.copyOf(all), Set.copyOf(divided));
@@ -79,7 +78,7 @@ class PairsTest {
     void theFirstPassTakesFewerTestsAndTheNextOneStartsWithTheFirstPairs() {
         RequestGraph graph = graph(SHOP);
         List<Pairs> first = LongStream.range(1, 100)
-                .mapToObj(seed -> new Pairs(graph, seed, 21, FaultModel.LATEST))
+                .mapToObj(seed -> new Pairs(graph, seed, 21))
                 .takeWhile(Pairs::isFirstPass)
                 .toList();
         assertEquals(
@@ -88,7 +87,7 @@ class PairsTest {
                         .flatMap(test -> test.ofTest().stream())
                         .distinct()
                         .count());
-        List<Pair> next = new Pairs(graph, first.size() + 1, 21, FaultModel.LATEST).ofTest();
+        List<Pair> next = new Pairs(graph, first.size() + 1, 21).ofTest();
         assertTrue(first.get(0).ofTest().containsAll(next));
         assertTrue(first.get(0).ofTest().size() > next.size());
     }
@@ -105,14 +104,10 @@ class PairsTest {
                     get: {read-only: true, http: GET /rooms/$room.id}
                   check: serial
                 """);
-        Pairs pairs = new Pairs(graph, 0, 18, FaultModel.LATEST);
+        Pairs pairs = new Pairs(graph, 0, 18);
         List<Pair> owed = pairs.owed(List.of("room", "edit", "book", "room+room", "edit+edit", "book+book"));
         assertEquals(Pair.of("book", "book"), pairs.ofTest().get(0));
         assertEquals(Set.copyOf(owed), Set.copyOf(pairs.ranked().subList(0, 6)));
-        List<Pair> former = new Pairs(graph, 0, 18, FaultModel.V2).ofTest();
-        assertEquals(
-                List.of(Pair.of("book", "book"), Pair.of("edit", "edit"), Pair.of("get", "edit")),
-                former.subList(0, 3));
         assertEquals(Pair.of("get", "edit"), pairs.ranked().get(6));
     }
 
@@ -163,7 +158,7 @@ class PairsTest {
 
     @Test
     void aStarRacesEachWriteWithItselfAndTheRemarkNamesWhatIsLeft() {
-        Pairs pairs = new Pairs(graph(SHOP), 99, 7, FaultModel.LATEST);
+        Pairs pairs = new Pairs(graph(SHOP), 99, 7);
         assertEquals(
                 List.of("order + order", "pay + pay", "refund + refund", "tag + tag"),
                 pairs.owed(List.of(PairRun.ALL_WRITES)).stream()

@@ -1,23 +1,18 @@
 package dev.glomers.bench.mutants;
 
-import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.simulation.Outcome;
-import dev.glomers.bench.simulation.Simulation;
 import dev.glomers.checkers.history.OpType;
 
 /**
  * A mutant whose mistake somebody has made, and told of. Few tests show it.
  *
- * @param test the number of one that does, when one seed is run after the other in the fault model 3; 0 if none is known
+ * @param test the number of one that does, when one seed is run after the other ; 0 if none is known
  * @param source a report, an issue, a paper's section
  */
 record Mistake(Mutant mutant, long test, String source) {
-    /** The test that shows it: in the latest fault model if it still does, or else in the one in which it was found. */
+    /** Runs the test that shows it. */
     Outcome replay() {
-        Outcome latest = mutant.run(test);
-        return isFoundIn(latest)
-                ? latest
-                : Simulation.of(latest.plan().with(TestOption.FAULT_MODEL, "3")).run();
+        return mutant.run(test);
     }
 
     /**

@@ -48,7 +48,7 @@ final class RaftMistakes {
         return in(nodes(WrongRaft.RIGHT), "partition", "duplicate")
                 .wrong(
                         "votes for all who ask",
-                        54,
+                        24,
                         "vesoft-inc/nebula#2405: a server sends two votes to different servers in one term",
                         nodes(WrongRaft.VOTES_TWICE))
                 .wrong(
@@ -58,22 +58,22 @@ final class RaftMistakes {
                         nodes(WrongRaft.FORGETS_ITS_VOTE))
                 .wrong(
                         "cuts its log at an old message",
-                        140,
+                        4,
                         "ktoso/akka-raft#66: should only delete entries if they conflict with a new one",
                         nodes(WrongRaft.CUTS_ITS_LOG))
                 .wrong(
                         "commits entries that may be others",
-                        11,
+                        16,
                         "scylladb/scylladb#9965: a follower may mark obsolete entries committed",
                         nodes(WrongRaft.COMMITS_WHAT_IT_HAS))
                 .wrong(
                         "reads without asking whether it leads",
-                        4,
+                        10,
                         "sofastack/sofa-jraft#25: reads of a stale leader",
                         nodes(WrongRaft.READS_UNCONFIRMED))
                 .tampered(
                         "carries out copies",
-                        18,
+                        1,
                         "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, section 8",
                         PeerTamperings::carriesOutCopies);
     }
@@ -91,7 +91,7 @@ final class RaftMistakes {
                         () -> disk(WrongStorage::unsynced))
                 .tampered(
                         "does not keep its vote",
-                        2210,
+                        799,
                         "datatechnology/cornerstone#65: term and votedFor are not persisted",
                         () -> disk(storage -> WrongStorage.without("ballot", storage)))
                 .wrong(
@@ -101,7 +101,7 @@ final class RaftMistakes {
                         nodes(WrongRaft.COMPARES_LENGTHS))
                 .wrong(
                         "compares terms",
-                        14,
+                        63,
                         "markwylde/liferaft#6: term and index comparison on voting",
                         nodes(WrongRaft.COMPARES_TERMS))
                 .wrong(
@@ -111,17 +111,17 @@ final class RaftMistakes {
                         nodes(WrongRaft.COUNTS_OLD_TERMS))
                 .wrong(
                         "counts what is on its way",
-                        129,
+                        1,
                         "Gjengset, Students' Guide to Raft, Term confusion",
                         nodes(WrongRaft.COUNTS_WHAT_IS_ON_ITS_WAY))
                 .wrong(
                         "takes followers' logs for its own",
-                        16,
+                        49,
                         "apache/ratis#805: matchIndex is initialized too high",
                         nodes(WrongRaft.TAKES_LOGS_FOR_ITS_OWN))
                 .wrong(
                         "reads too early",
-                        7,
+                        42,
                         "etcd-io/etcd#7331: ReadIndex may read stale value",
                         nodes(WrongRaft.READS_TOO_EARLY));
     }

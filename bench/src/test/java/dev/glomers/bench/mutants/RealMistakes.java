@@ -44,7 +44,7 @@ final class RealMistakes {
         return Mistakes.in(() -> new RegisterProxy("lin-kv"), "lin-kv", ALL)
                 .tampered(
                         "asks again what is in doubt",
-                        29,
+                        24,
                         "jira.mongodb.org, SERVER-55305: a retryable write may execute more than once",
                         () -> PeerTamperings.asksAgain(Duration.ofMillis(70)));
     }
@@ -53,12 +53,12 @@ final class RealMistakes {
         return Mistakes.in(() -> new StoredTxns(StoredTxns.Flaw.NONE), "txn-list-append", ALL)
                 .wrong(
                         "does again what is in doubt",
-                        15,
+                        10,
                         "Jepsen, MongoDB 4.2.6 (SERVER-48307): transactions that are retried are done twice",
                         () -> new StoredTxns(StoredTxns.Flaw.RETRIES_WHAT_IS_IN_DOUBT))
                 .wrong(
                         "reads what it knew last",
-                        27,
+                        394,
                         "kubernetes/kubernetes#59848: stale reads from a cache",
                         () -> new StoredTxns(StoredTxns.Flaw.READS_ITS_CACHE));
     }
@@ -73,7 +73,7 @@ final class RealMistakes {
                         () -> new VersionedTxns(VersionedTxns.Flaw.COMMITS_BEFORE_IT_WRITES))
                 .wrong(
                         "names versions twice",
-                        1,
+                        8,
                         "pathosDev/actor-ts#726: numbers begin at 1 again after a restart",
                         () -> new VersionedTxns(VersionedTxns.Flaw.NAMES_VERSIONS_TWICE));
     }
@@ -82,12 +82,12 @@ final class RealMistakes {
         return Mistakes.in(() -> new SharedLogs(SharedLogs.Flaw.NONE), "kafka", ALL)
                 .wrong(
                         "reads over gaps",
-                        6,
+                        4,
                         "Eventuous/eventuous#222: subscriptions sometimes skip events",
                         () -> new SharedLogs(SharedLogs.Flaw.READS_OVER_GAPS))
                 .wrong(
                         "appends again what is in doubt",
-                        42,
+                        33,
                         "Jepsen, Redpanda 21.10.1 (redpanda#3039): duplicate writes",
                         () -> new SharedLogs(SharedLogs.Flaw.APPENDS_AGAIN));
     }
@@ -110,7 +110,7 @@ final class RealMistakes {
                         () -> new ToldCounter(ToldCounter.Flaw.COUNTS_OLD_COPIES))
                 .wrong(
                         "takes old ones for copies",
-                        20,
+                        42,
                         "apache/pulsar#6273: deduplication drops valid messages with old numbers",
                         () -> new ToldCounter(ToldCounter.Flaw.TAKES_OLD_ONES_FOR_COPIES));
     }
@@ -119,12 +119,12 @@ final class RealMistakes {
         return Mistakes.in(() -> new ToldSet(ToldSet.Flaw.NONE), "g-set", "kill")
                 .wrong(
                         "keeps later",
-                        8,
+                        10,
                         "Jepsen, NATS 2.12.1: acknowledged before it is flushed",
                         () -> new ToldSet(ToldSet.Flaw.KEEPS_LATER))
                 .wrong(
                         "waits for news before it goes on telling",
-                        2,
+                        5,
                         "reductstore/reductstore#427: after a restart, a server needs new records to replicate old ones",
                         () -> new ToldSet(ToldSet.Flaw.WAITS_FOR_NEWS));
     }
@@ -148,7 +148,7 @@ final class RealMistakes {
                         () -> new BlockIds(BlockIds.Flaw.WRITES_BLINDLY))
                 .wrong(
                         "trusts what is in doubt",
-                        46,
+                        13,
                         "Mininglamp-OSS/octo-lib#114: two replicas can be issued the same block",
                         () -> new BlockIds(BlockIds.Flaw.TRUSTS_WHAT_IS_IN_DOUBT));
     }

@@ -19,7 +19,6 @@ import dev.glomers.bench.process.tracer.TracedProgram;
 import dev.glomers.bench.sim.Addresses;
 import dev.glomers.bench.sim.EmbeddedProgram;
 import dev.glomers.bench.sim.EventLoop;
-import dev.glomers.bench.sim.FaultModel;
 import dev.glomers.bench.sim.Latency;
 import dev.glomers.bench.sim.Latency.Distribution;
 import dev.glomers.bench.sim.Network;
@@ -184,8 +183,7 @@ class DeliveryIT {
                                     false,
                                     Optional.empty(),
                                     new JvmStarts(true),
-                                    StartDate.USUAL,
-                                    FaultModel.LATEST),
+                                    StartDate.USUAL),
                             new Monitoring("n0", Duration.ofMinutes(1), Optional.empty(), Optional.empty()),
                             new TracedProgram.Observers(
                                     new NodeCpu(),

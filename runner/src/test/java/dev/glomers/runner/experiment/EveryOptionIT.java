@@ -189,7 +189,8 @@ final class EveryOptionIT {
                         TestOption.NEMESIS_TARGETS,
                         TestOption.FIRST_WRITES,
                         TestOption.FILE_SYSTEM,
-                        TestOption.CORRUPT_NODES),
+                        TestOption.CORRUPT_NODES,
+                        TestOption.FAULT_MODEL),
                 never);
     }
 

@@ -41,8 +41,7 @@ public final class FaultSeeds {
             TestOption.NEMESIS_INTERVAL,
             TestOption.NEMESIS_WARMUP,
             TestOption.NEMESIS_TIMING,
-            TestOption.PARTITION_SHAPE,
-            TestOption.FAULT_MODEL);
+            TestOption.PARTITION_SHAPE);
 
     private static final long LAST_RESTART_PERCENT = 80;
 
@@ -77,8 +76,7 @@ public final class FaultSeeds {
                 TestOption.TIME_LIMIT,
                 TestOption.NEMESIS_INTERVAL,
                 TestOption.NEMESIS_WARMUP,
-                TestOption.PARTITION_SHAPE,
-                TestOption.FAULT_MODEL)) {
+                TestOption.PARTITION_SHAPE)) {
             idleValues.put(option, values.apply(option));
         }
         Launch silent = new Launch.InThisJvm(List.of(), () -> node -> {});

@@ -47,7 +47,6 @@ public final class OwedShapes {
 
     static Stream<VictimGroup> clusters(TestPlan plan) {
         boolean hasShapes = ServerSwarm.suits(plan)
-                && plan.faultModel().knowsClusters()
                 && plan.faults().script().isEmpty()
                 && !plan.workload().sendsPairs();
         return hasShapes

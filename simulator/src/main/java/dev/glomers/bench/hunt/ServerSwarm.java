@@ -238,6 +238,6 @@ final class ServerSwarm implements Hunt {
     }
 
     private static boolean hasCluster(TestPlan plan) {
-        return plan.faultModel().knowsClusters() && plan.roles().stream().anyMatch(role -> role.count() > 2);
+        return plan.roles().stream().anyMatch(role -> role.count() > 2);
     }
 }

@@ -4,10 +4,8 @@ import dev.glomers.bench.input.compat.FlagMigration;
 import dev.glomers.bench.input.compat.FormerModels;
 import dev.glomers.bench.input.compat.LegacyStore;
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.scenario.ScenarioException;
-import dev.glomers.bench.sim.FaultModel;
 import dev.glomers.checkers.history.StoreFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,26 +50,18 @@ public final class SavedTests {
     }
 
     /**
-     * Reads the command line in the record of a test whose plan is gone. The test keeps its fault model. Like {@link #read},
+     * Reads the command line in the record of a test whose plan is gone. Like {@link #read},
      * this does not check that the test can run on this machine.
      *
      * @param harness the name and the version of the harness that ran the test
      */
     public static PreparedTest fromRecord(
             List<String> argv, String harness, Path workingDirectory, TestDraft overrides) {
-        FaultModel ofRelease = FormerModels.ofHarness(harness);
         PreparedTest test = TestFlags.parse(FlagMigration.current(argv.subList(1, argv.size()), workingDirectory))
-                .read(workingDirectory, ofRelease == FaultModel.V1 ? overrides.forSavedTest() : overrides);
-        TestPlan plan = test.plan();
+                .read(workingDirectory, FormerModels.savesNoDate(harness) ? overrides.forSavedTest() : overrides);
         boolean isStated =
                 argv.contains("--" + TestOption.FAULT_MODEL.label()) || overrides.has(TestOption.FAULT_MODEL);
-        if (isStated) {
-            return test;
-        }
-        return test.withPlan(
-                !plan.usesDate() || !plan.faultModel().isNewerThan(ofRelease)
-                        ? FormerModels.unstated(plan)
-                        : plan.with(TestOption.FAULT_MODEL, ofRelease.label()));
+        return isStated ? test : test.withPlan(FormerModels.unstated(test.plan()));
     }
 
     private static PreparedTest ofPlan(Path file, Path workingDirectory, TestDraft overrides) {
@@ -105,7 +95,8 @@ public final class SavedTests {
         } catch (IllegalArgumentException e) {
             throw new InvalidTestException(String.valueOf(e.getMessage()));
         }
-        PreparedTest test = TestFlags.parse(FlagMigration.current(flags, workingDirectory)).read(workingDirectory, overrides.forSavedTest());
+        PreparedTest test = TestFlags.parse(FlagMigration.current(flags, workingDirectory))
+                .read(workingDirectory, overrides.forSavedTest());
         return overrides.has(TestOption.FAULT_MODEL) ? test : test.withPlan(FormerModels.unstated(test.plan()));
     }
 
@@ -119,7 +110,8 @@ public final class SavedTests {
         ScenarioFile.Flags flags = ScenarioFile.flags(scenario, whole, workingDirectory);
         TestDraft draft;
         try {
-            draft = TestFlags.parse(FlagMigration.current(flags.words(), workingDirectory)).draft(workingDirectory);
+            draft = TestFlags.parse(FlagMigration.current(flags.words(), workingDirectory))
+                    .draft(workingDirectory);
         } catch (InvalidTestException e) {
             throw new InvalidTestException(file + ", in the line \"test\": " + e.getMessage());
         }

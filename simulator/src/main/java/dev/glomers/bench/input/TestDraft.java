@@ -112,7 +112,7 @@ public final class TestDraft {
         return this;
     }
 
-    /** Returns these settings for the flags of a saved test, which keeps the date and the fault model of its release. */
+    /** Returns these settings for the flags of a saved test, which keeps the date of its release. */
     public TestDraft forSavedTest() {
         TestDraft copy = new TestDraft().overrideWith(this);
         copy.isSaved = true;
@@ -180,7 +180,6 @@ public final class TestDraft {
         Map<TestOption, String> unstated = new EnumMap<>(TestOption.class);
         if (test.plan().usesDate()) {
             unstated.putAll(implied);
-            unstated.putAll(FormerModels.impliedBy(values, false));
             unstated.keySet().removeAll(values.keySet());
         }
         TestPlan plan = unstated.isEmpty() ? test.plan() : test.plan().with(unstated);

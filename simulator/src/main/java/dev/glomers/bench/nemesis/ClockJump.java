@@ -43,7 +43,7 @@ public final class ClockJump implements NodeFault {
 
     @Override
     public boolean drawsParameters(Fault fault, FaultContext test) {
-        return test.faultModel().drawsOutcomesOfFaults();
+        return true;
     }
 
     /** Two thirds go back, because few programs expect that. */

@@ -64,8 +64,7 @@ final class ConnectionReset implements FaultDefinition {
 
     @Override
     public AimedOp aim(Fault fault, Aim aim) {
-        boolean isOneSided =
-                aim.test().faultModel().drawsOutcomesOfFaults() && Tuning.ONE_SIDED_RESET_ONE_IN.happens(aim.random());
+        boolean isOneSided = Tuning.ONE_SIDED_RESET_ONE_IN.happens(aim.random());
         FaultParameters parameters = isOneSided ? FaultParameters.NONE.with(ONE_SIDED, true) : FaultParameters.NONE;
         return aim.atNodes(fault, parameters::valueFor);
     }

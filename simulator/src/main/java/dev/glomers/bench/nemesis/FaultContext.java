@@ -3,7 +3,6 @@ package dev.glomers.bench.nemesis;
 import dev.glomers.bench.sim.DiskEvent;
 import dev.glomers.bench.sim.DiskOptions;
 import dev.glomers.bench.sim.EventLoop;
-import dev.glomers.bench.sim.FaultModel;
 import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.support.Seed;
@@ -104,10 +103,6 @@ public final class FaultContext {
 
     public Seed seed() {
         return seed;
-    }
-
-    public FaultModel faultModel() {
-        return network.connections().faultModel();
     }
 
     public EventLoop loop() {

@@ -92,12 +92,10 @@ public final class Kill implements NodeFault {
         return FaultParameters.NONE.with(BEFORE_CHANGE, change).with(RESTART, true);
     }
 
-    /** Kills a node within the write that it is about to make. Older fault models always cut that write in half. */
+    /** Kills a node within the write that it is about to make.  */
     public static FaultParameters inWrite(FaultContext test) {
         FaultParameters torn = FaultParameters.NONE.with(FaultParameters.TORN, true);
-        return test.faultModel().tearsAtAnyPage()
-                ? torn.withDrawnSeed(test.seed().fork("torn kill at " + test.nowNanos()))
-                : torn;
+        return torn.withDrawnSeed(test.seed().fork("torn kill at " + test.nowNanos()));
     }
 
     /** Draws the number of the change before which a kill strikes. All positions in a long update are equally likely. */

@@ -69,9 +69,7 @@ record Partition(boolean isOneWay) implements FaultDefinition {
     @Override
     public Faults create(Fault fault, FaultContext test, Seed seed) {
         List<VictimGroup> groups =
-                test.victims().isLimited(fault) && test.faultModel().knowsClusters()
-                        ? VictimGroup.allOf(test.victims(), fault)
-                        : List.of();
+                test.victims().isLimited(fault) ? VictimGroup.allOf(test.victims(), fault) : List.of();
         Cuts cuts = new Cuts(
                 fault, test.network().addBlockade(fault.label()), test.victims(), groups, seed.fork("grudge").stream());
         return Faults.alternating(
@@ -111,8 +109,7 @@ record Partition(boolean isOneWay) implements FaultDefinition {
     }
 
     /**
-     * Isolates the node, or cuts one of its links. The halves and bridges here are those of fault models before the fourth,
-     * since which a {@link VictimGroup} makes them.
+     * Isolates the node, or cuts one of its links. A {@link VictimGroup} makes the shapes of a node that has a group.
      */
     @Override
     public AimedOp aim(Fault fault, Aim aim) {
@@ -162,7 +159,7 @@ record Partition(boolean isOneWay) implements FaultDefinition {
     /**
      * Cuts and heals the links of one test.
      *
-     * @param groups those of the named victims; empty in the fault models that ignore their shapes
+     * @param groups those of the named victims
      */
     private record Cuts(
             Fault fault, Blockade blockade, Victims victims, List<VictimGroup> groups, RandomGenerator random)

@@ -129,7 +129,7 @@ public enum Tuning {
     SPLIT_BRIDGE(3),
     /** The weight of one link, so that nodes disagree about who is up, and of all links with another service. */
     SPLIT_OTHER(2),
-    /** The weight of isolating a victim that has no group, or any victim before the fourth fault model. */
+    /** The weight of isolating a victim that has no group. */
     PARTITION_ONE(3),
     /** The same for two halves. */
     PARTITION_HALVES(2),

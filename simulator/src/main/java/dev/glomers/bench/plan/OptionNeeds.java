@@ -52,6 +52,9 @@ public record OptionNeeds(TestPlan plan, List<Fault> faults, boolean isScripted)
 
     /** Why the option has no effect on this test, as a clause such as "it needs a latency above 0". Empty if it has one. */
     public Optional<String> whyIdle(TestOption option) {
+        if (option == TestOption.FAULT_MODEL && plan.faultModel().isEarlier()) {
+            return Optional.of("every test runs under today's fault model");
+        }
         boolean isToldToProgram = option == TestOption.TIME_LIMIT && hasClientProgram();
         if (isScripted && option.isOfScenario() && !plan.workload().sendsPairs() && !isToldToProgram) {
             return Optional.of("the scenario decides the operations and faults");
@@ -77,8 +80,7 @@ public record OptionNeeds(TestPlan plan, List<Fault> faults, boolean isScripted)
     private Need needOf(TestOption option) {
         FaultPlan nemesis = plan.faults();
         return switch (option) {
-            case TIME_LIMIT, LATENCY, NEMESIS, JITTER, STALL, CLOCK_DRIFT, FAULT_MODEL, AVAILABILITY ->
-                NOTHING;
+            case TIME_LIMIT, LATENCY, NEMESIS, JITTER, STALL, CLOCK_DRIFT, FAULT_MODEL, AVAILABILITY -> NOTHING;
             case LOG_STDERR, LOG_NET_SEND, LOG_NET_RECV -> NOTHING;
             case NODE_COUNT ->
                 new Need(

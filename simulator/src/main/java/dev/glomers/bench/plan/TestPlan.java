@@ -331,10 +331,7 @@ public record TestPlan(
      * their kills at work in progress, such as a first write that no client sees succeed, and have their own evidence.
      */
     public boolean killsNeedWork() {
-        return faultModel().killsBetweenWork()
-                && faults.kinds().contains(Fault.KILL)
-                && !faults.timing().followsTest()
-                && !workload.sendsPairs();
+        return faults.kinds().contains(Fault.KILL) && !faults.timing().followsTest() && !workload.sendsPairs();
     }
 
     /** The faults of this test that a valid verdict can rest on. */
@@ -396,7 +393,6 @@ public record TestPlan(
                 settings.load().keys(),
                 consistencyModels(),
                 strict(),
-                workloadSeed,
-                faultModel());
+                workloadSeed);
     }
 }

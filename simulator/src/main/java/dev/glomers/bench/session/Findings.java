@@ -174,7 +174,7 @@ final class Findings {
         Verdict verdict = withObservations(serverErrors.addTo(check(history)));
         if (!schedule.isScripted()
                 && !plan.workload().sendsPairs()
-                && plan.faultModel().sendsAllRequests()) {
+                ) {
             UnsentRequests unsent = new UnsentRequests(workload.rule(), history);
             verdict = unsent.addTo(verdict);
             // A hunt leaves requests out on purpose, and its checklist has them all.
@@ -349,7 +349,7 @@ final class Findings {
     }
 
     private TestResult result(Optional<Verdict> verdict, List<Warning> all, boolean isDeterministic) {
-        return new TestResult(
+        TestResult result = new TestResult(
                 scene,
                 verdict,
                 observed,
@@ -361,6 +361,12 @@ final class Findings {
                         : nodes.assertions().reached().ofFaults(),
                 Optional.empty(),
                 isDeterministic && plan.clock() == Clock.VIRTUAL && wasIsolated());
+        if (!result.isValid() || !plan.faultModel().isEarlier()) {
+            return result;
+        }
+        String doubt = "This test was saved under an earlier fault model, so its pass may not mean that the bug is fixed."
+                + " To confirm the test, run glomers keep on it with a program that has the bug.";
+        return result.with(List.of(), List.of(new Warning(Warning.Kind.REMARK, "", doubt)));
     }
 
     private TestMetrics metrics() {

@@ -283,8 +283,7 @@ final class NodeFactory implements AutoCloseable {
                     schedule.mayPreempt(),
                     Optional.empty(),
                     jvms,
-                    plan.date(),
-                    plan.faultModel());
+                    plan.date());
         }
         try {
             ContainerFiles files = new ContainerFiles(launch.container().get());
@@ -296,8 +295,7 @@ final class NodeFactory implements AutoCloseable {
                     schedule.mayPreempt(),
                     images,
                     jvms,
-                    plan.date(),
-                    plan.faultModel());
+                    plan.date());
         } catch (ImageException e) {
             throw new TracerFailure("Cannot run the service " + role.name() + ". " + e.getMessage());
         }

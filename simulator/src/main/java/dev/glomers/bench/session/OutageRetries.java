@@ -68,9 +68,7 @@ final class OutageRetries {
     /** Further requests would change what a built-in workload measures, so only a hunt's faults or a scenario allow them. */
     private boolean maySendMore() {
         return !workload.rule().requestNames().isEmpty()
-                || plan.hasProcesses()
-                        && plan.faultModel().retriesAfterOutages()
-                        && (isScripted || !plan.faults().timing().isScheduled());
+                || plan.hasProcesses() && (isScripted || !plan.faults().timing().isScheduled());
     }
 
     private boolean failsAnyway(History history) {

@@ -285,11 +285,7 @@ final class Schedule {
     }
 
     private boolean followsPoints() {
-        return hasScriptedPoints()
-                || episodes != null
-                        && plan.hasProcesses()
-                        && plan.clock() == TestPlan.Clock.VIRTUAL
-                        && plan.faultModel().aimsAtPoints();
+        return hasScriptedPoints() || episodes != null && plan.hasProcesses() && plan.clock() == TestPlan.Clock.VIRTUAL;
     }
 
     /** Whether a fault may be aimed at a change of a file. */

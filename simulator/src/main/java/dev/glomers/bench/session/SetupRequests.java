@@ -50,11 +50,9 @@ record SetupRequests(Cluster cluster) {
                     }
                     done.accept(problem);
                 }));
-        if (cluster.plan().faultModel().pausesAfterInit()) {
-            long endNanos = cluster.loop().nowNanos() + EngineRules.AFTER_INIT_NANOS;
-            cluster.loop().schedule(EngineRules.AFTER_INIT_NANOS, () -> {});
-            cluster.loop().runUntil(() -> cluster.loop().nowNanos() >= endNanos);
-        }
+        long endNanos = cluster.loop().nowNanos() + EngineRules.AFTER_INIT_NANOS;
+        cluster.loop().schedule(EngineRules.AFTER_INIT_NANOS, () -> {});
+        cluster.loop().runUntil(() -> cluster.loop().nowNanos() >= endNanos);
     }
 
     /** Sends {@code init} to one node. The message lists the nodes of the same role. */

@@ -21,7 +21,7 @@ record StartCost(Cluster cluster, SessionRecorder recorder) {
             recorder.startCosts(Duration.ofSeconds(named));
             return named;
         }
-        if (!plan.faultModel().weighsStarts() || !hasCheaperFaults(plan)) {
+        if (!hasCheaperFaults(plan)) {
             return 0;
         }
         recorder.startCosts(meanCpuTime(replicasHitBy(plan, fault -> true)));

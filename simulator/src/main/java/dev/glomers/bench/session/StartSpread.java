@@ -29,9 +29,7 @@ final class StartSpread {
 
     /** Draws how much later than now a node starts. That is 0 unless another node has just started, or is about to. */
     long drawDelayNanos(String id, long nowNanos) {
-        if (!plan.faultModel().startsNodesInTurn()
-                || plan.clock() != TestPlan.Clock.VIRTUAL
-                || !plan.roleOf(id).speaksMaelstrom()) {
+        if (plan.clock() != TestPlan.Clock.VIRTUAL || !plan.roleOf(id).speaksMaelstrom()) {
             return 0;
         }
         long startNanos = Math.max(nowNanos, nextStartNanos);

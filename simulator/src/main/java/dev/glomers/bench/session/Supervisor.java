@@ -10,7 +10,6 @@ import dev.glomers.bench.process.image.Container;
 import dev.glomers.bench.process.image.Volume;
 import dev.glomers.bench.process.program.NodeCommand;
 import dev.glomers.bench.process.tracer.TracerProgram;
-import dev.glomers.bench.sim.FaultModel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -35,7 +34,7 @@ final class Supervisor {
     }
 
     private static NodeCommand withoutStop(Launch.AsProcess launch, Readiness readiness, TestPlan plan) {
-        List<String> options = options(launch, readiness, plan.faultModel());
+        List<String> options = options(launch, readiness);
         if (launch.container().isPresent()) {
             options.addAll(launch.arguments());
             return new NodeCommand(Path.of(Container.STARTER), options, launch.namedIn())
@@ -75,7 +74,7 @@ final class Supervisor {
         return readiness instanceof Readiness.LogText log ? Optional.of(log.text()) : Optional.empty();
     }
 
-    private static List<String> options(Launch.AsProcess launch, Readiness readiness, FaultModel model) {
+    private static List<String> options(Launch.AsProcess launch, Readiness readiness) {
         List<String> options = new ArrayList<>(List.of("--supervise"));
         if (launch.container().isPresent()) {
             Collections.addAll(
@@ -93,9 +92,6 @@ final class Supervisor {
         supervision.files().forEach((name, text) -> Collections.addAll(options, "-f", name + "=" + text));
         supervision.init().ifPresent(script -> Collections.addAll(options, "-i", script));
         Collections.addAll(options, "-r", supervision.restart().label());
-        if (supervision.restart() != Supervision.Restart.NEVER && !model.backsOffRestarts()) {
-            options.add("-s");
-        }
         if (supervision.mayExit()) {
             options.add("-x");
         }

@@ -12,7 +12,6 @@ import dev.glomers.bench.sim.NetworkLog;
 import dev.glomers.bench.sim.SegmentSplitter;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.Workload;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,10 +35,7 @@ record TestNetwork(TestPlan plan, EventLoop loop, Schedule schedule) {
         if (plan.settings().environment().splitsTcp()) {
             network.connections().changePieces(new SegmentSplitter(new Seed(plan.seed()).fork("pieces")));
         }
-        network.connections().use(plan.faultModel());
-        if (plan.faultModel().sleepsWholeMillis()) {
-            network.sleepWholeMillis();
-        }
+        network.sleepWholeMillis();
         network.keepForDead(plan.faults().backlog());
         network.onLateReply(warnings::late);
         boolean hasFaults = schedule.hasScenario() || !plan.faults().isEmpty();
@@ -72,10 +68,7 @@ record TestNetwork(TestPlan plan, EventLoop loop, Schedule schedule) {
                 new Seed(plan.seed()),
                 plan.date(),
                 recorder::info);
-        // The check serial has always logged in again, and its failures depend on no timing.
-        if (!plan.faultModel().hasPatientClients() && !plan.workload().sendsPairs()) {
-            clients.limitPatience(Duration.ZERO);
-        } else if (plan.clock() != TestPlan.Clock.VIRTUAL) {
+        if (plan.clock() != TestPlan.Clock.VIRTUAL) {
             clients.limitPatience(Clients.REAL_PATIENCE);
         }
         return clients;

@@ -46,7 +46,6 @@ public final class Connections {
     private final Set<String> joined = new TreeSet<>();
 
     private final IcmpRateLimit icmpRateLimit = new IcmpRateLimit();
-    private FaultModel faultModel = FaultModel.LATEST;
     private @Nullable SegmentSplitter splitter;
     private TcpGate gate = TcpGate.OPEN;
     private UnaryOperator<String> payloadLabels = payload -> "";
@@ -149,16 +148,7 @@ public final class Connections {
     void cutPower(String id) {
         poweredOff.add(id);
         programs.remove(id);
-        // In the first model, the segments that have left the machine are erased too.
-        endpointsOn(id).forEach(faultModel.deliversAfterPowerFailure() ? TcpEndpoint::forget : TcpEndpoint::vanish);
-    }
-
-    public void use(FaultModel model) {
-        faultModel = model;
-    }
-
-    public FaultModel faultModel() {
-        return faultModel;
+        endpointsOn(id).forEach(TcpEndpoint::forget);
     }
 
     private List<TcpEndpoint> endpointsOn(String id) {

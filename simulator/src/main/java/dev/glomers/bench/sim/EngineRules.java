@@ -7,7 +7,7 @@ import java.util.List;
  * The rules of time and threads that both engines apply, so that a node in virtual time meets what it would meet on the
  * plain Maelstrom. The simulator reads the constants, Maelstrom's patch gets them as {@link #patchOptions}, and the
  * tracer of either engine gets {@link #tracerFlags}. {@code results/studies/measurements.md} has the measurements to which the
- * constants are fitted. Stored failures depend on them, so a change needs a new {@link FaultModel}.
+ * constants are fitted. Stored failures depend on them, so a change raises {@link FaultModel#LATEST}.
  */
 public final class EngineRules {
     /**
@@ -71,10 +71,7 @@ public final class EngineRules {
      *
      * @param speaksMaelstrom false for a server, which sees one processor and keeps it when it prints
      */
-    public static List<String> tracerFlags(FaultModel model, boolean speaksMaelstrom) {
-        if (!model.hasSeveralProcessors()) {
-            return speaksMaelstrom && model.hasMaelstromsPipes() ? List.of("-y") : List.of();
-        }
+    public static List<String> tracerFlags(boolean speaksMaelstrom) {
         List<String> flags = new ArrayList<>();
         RUNTIME_SETTINGS.forEach(setting -> flags.addAll(List.of("-G", setting)));
         if (speaksMaelstrom) {

@@ -247,12 +247,7 @@ public final class Network {
 
     /** What the receiver gets of a message. A client never looks at the order of keys or the spelling of numbers. */
     public Message asDelivered(Message message) {
-        boolean isRewritten = faultModel().rewritesJson() && !Packet.isClient(message.dest());
-        return isRewritten ? MaelstromJson.rewrite(message) : message;
-    }
-
-    public FaultModel faultModel() {
-        return connections.faultModel();
+        return Packet.isClient(message.dest()) ? message : MaelstromJson.rewrite(message);
     }
 
     /**
@@ -282,9 +277,7 @@ public final class Network {
         if (wanted != null && isMisfit) {
             awaited.put(packet.dest(), new AwaitedReply(wanted.node, wanted.msgId, packet.message()));
         }
-        if (faultModel().numbersMessages()) {
-            packet.setId(nextMessageId++);
-        }
+        packet.setId(nextMessageId++);
         for (long delay : transmit(packet, true)) {
             putAfterHop(inbox, packet, now + delay);
         }
@@ -295,7 +288,7 @@ public final class Network {
      * until then. A scenario has only the whole delay, so the hop is taken to be its fraction of a millisecond.
      */
     private void putAfterHop(Inbox inbox, Packet packet, long dueNanos) {
-        if (packet.involvesClient() || overtakes() || !faultModel().queuesAfterHop()) {
+        if (packet.involvesClient() || overtakes()) {
             inbox.put(packet, dueNanos);
             return;
         }
@@ -468,7 +461,7 @@ public final class Network {
      */
     private long drawHopNanos(Packet packet, RandomGenerator from) {
         long nanos = hopDelay.drawNanos(from);
-        if (packet.isSegment() || !faultModel().ordersHopsOfSender()) {
+        if (packet.isSegment()) {
             return nanos;
         }
         long now = loop.nowNanos();

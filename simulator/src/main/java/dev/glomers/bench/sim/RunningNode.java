@@ -12,8 +12,6 @@ import java.util.Optional;
  * share.
  */
 public interface RunningNode {
-    /** Called once the node's {@link NodeLife} has begun, and before anything arrives. */
-    default void afterStart() {}
 
     /** Takes a message. The node may answer through its {@link NodeLife} at once or later. */
     void receive(Packet message);

@@ -157,7 +157,6 @@ public final class TestNode implements AskedNode {
         try {
             NodeLife begun = new NodeLife(context, observed, isServer, client, startedNanos);
             life = begun;
-            begun.node().afterStart();
             network.attach(id, begun);
             network.holdUntil(id, startedNanos);
             network.connections().begin(id, begun);

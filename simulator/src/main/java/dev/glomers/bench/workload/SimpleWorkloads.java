@@ -67,11 +67,9 @@ final class SimpleWorkloads {
 
     static Workload broadcast(WorkloadOptions options) {
         // Only the requests of this workload begin with their type on Maelstrom.
-        Function<Rpc, ObjectNode> beginning =
-                options.faultModel().rewritesJson() ? rpc -> Json.body(rpc.type()) : rpc -> Json.object();
         ObjectNode topology =
-                beginning.apply(TOPOLOGY).set("topology", options.topology().toJson(options.nodes()));
-        Function<Long, ObjectNode> fields = value -> beginning.apply(BROADCAST).put("message", value);
+                Json.body(TOPOLOGY.type()).set("topology", options.topology().toJson(options.nodes()));
+        Function<Long, ObjectNode> fields = value -> Json.body(BROADCAST.type()).put("message", value);
         Client client = new Client(Optional.of(topology), BROADCAST, fields, "messages", Schema.listOf(Schema.ANY));
         return Workload.of(
                         () -> client,

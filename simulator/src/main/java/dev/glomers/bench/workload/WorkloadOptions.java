@@ -1,6 +1,5 @@
 package dev.glomers.bench.workload;
 
-import dev.glomers.bench.sim.FaultModel;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.checkers.history.ClientAssignment;
 import java.util.List;
@@ -14,7 +13,6 @@ import java.util.OptionalInt;
  * @param latencyMs the mean latency between nodes
  * @param consistencyModels for transactions, by Elle's names
  * @param strict whether checkers also look for errors that Maelstrom's miss
- * @param faultModel stored tests keep the clients of their release
  */
 public record WorkloadOptions(
         List<String> nodes,
@@ -24,24 +22,10 @@ public record WorkloadOptions(
         Keys keys,
         List<String> consistencyModels,
         boolean strict,
-        Seed seed,
-        FaultModel faultModel) {
+        Seed seed) {
     public WorkloadOptions {
         nodes = List.copyOf(nodes);
         consistencyModels = List.copyOf(consistencyModels);
-    }
-
-    /** The options of a new test. */
-    public WorkloadOptions(
-            List<String> nodes,
-            int concurrency,
-            long latencyMs,
-            Topology topology,
-            Keys keys,
-            List<String> consistencyModels,
-            boolean strict,
-            Seed seed) {
-        this(nodes, concurrency, latencyMs, topology, keys, consistencyModels, strict, seed, FaultModel.LATEST);
     }
 
     /** Says which client talks to which node. */

@@ -55,13 +55,11 @@ class NetworkTest {
         loop.runUntil(() -> there[0]);
     }
 
-    @ParameterizedTest
-    @CsvSource({"V6, true", "V5, true", "V4, false"})
-    void atEqualLatenciesTheMessagesOfOneSenderKeepTheirOrder(FaultModel model, boolean isInOrder) throws Exception {
+    @Test
+    void atEqualLatenciesTheMessagesOfOneSenderKeepTheirOrder() throws Exception {
         Latency latency = new Latency(Latency.Distribution.CONSTANT, 0);
         Network piped = new Network(
                 loop, latency, HopDelay.PIPES, DeliveryPolicy.drawn(new SplittableRandom(1)), NetworkLog.NONE);
-        piped.connections().use(model);
         List<Packet> sent = new ArrayList<>();
         List<Packet> received = new ArrayList<>();
         piped.attach("n0", received::add);
@@ -75,17 +73,15 @@ class NetworkTest {
         runUntil(2_100);
 
         assertEquals(sent.size(), received.size());
-        assertEquals(isInOrder, sent.equals(received));
+        assertEquals(sent, received);
     }
 
     @ParameterizedTest
-    @CsvSource({"V6, lin-kv, 40, 60", "V6, n2, 40, 60", "V5, lin-kv, 0, 0"})
-    void ofTwoMessagesThatAreSentTogetherEitherCanArriveFirst(FaultModel model, String second, int least, int most)
-            throws Exception {
+    @CsvSource({"lin-kv, 40, 60", "n2, 40, 60"})
+    void ofTwoMessagesThatAreSentTogetherEitherCanArriveFirst(String second, int least, int most) throws Exception {
         Latency latency = new Latency(Latency.Distribution.CONSTANT, 0);
         Network piped = new Network(
                 loop, latency, HopDelay.PIPES, DeliveryPolicy.drawn(new SplittableRandom(1)), NetworkLog.NONE);
-        piped.connections().use(model);
         List<String> senders = new ArrayList<>();
         piped.attach("n0", packet -> senders.add(packet.src()));
         piped.attach("n1", packet -> {});

@@ -89,9 +89,7 @@ record Definition(
                 mistakes,
                 new LoginSigns(login),
                 new Retries(mistakes, setUp, login),
-                retriesAfterRestart(options)
-                        ? Optional.of(new PostponedRetries(options.concurrency()))
-                        : Optional.empty(),
+                retriesAfterRestart() ? Optional.of(new PostponedRetries(options.concurrency())) : Optional.empty(),
                 new UserSession(login));
     }
 
@@ -103,7 +101,7 @@ record Definition(
     Workload workload(WorkloadOptions options, DefinedClient.Shared shared, Supplier<WorkloadClient> clients) {
         Workload workload = Workload.of(clients, ops(options), checks.checker(options))
                 .withIdempotent(names(Request::isReadOnly).toArray(String[]::new))
-                .withRule(order(options))
+                .withRule(order())
                 .withTolerance(tolerance)
                 .withMocks(shared.mocks().servers(shared.mistakes()));
         return finalOps(options).map(workload::withFinalGenerator).orElse(workload);
@@ -121,7 +119,7 @@ record Definition(
                     name -> Objects.requireNonNull(requests.get(name)).with().isPresent();
             ops = Ops.keyed(seed, count, options.keys().maxWritesPerKey(), isWrite, hasRival, ops);
         }
-        return Ops.followedUp(seed, order(options), ops);
+        return Ops.followedUp(seed, order(), ops);
     }
 
     /** The ops after the last fault, if any request is sent then. */
@@ -152,17 +150,16 @@ record Definition(
     }
 
     /** A message for a node that is down waits for that node anyway. */
-    private boolean retriesAfterRestart(WorkloadOptions options) {
-        return (servers.isPresent() || functions.isPresent())
-                && options.faultModel().retriesAfterRestart();
+    private boolean retriesAfterRestart() {
+        return servers.isPresent() || functions.isPresent();
     }
 
-    private RequestOrder order(WorkloadOptions options) {
-        List<String> retried = names(request -> retriesAfterRestart(options)
+    private RequestOrder order() {
+        List<String> retried = names(request -> retriesAfterRestart()
                 && request.isTwice()
                 && !request.isReadOnly()
                 && request.atEnd() != Request.AtEnd.ONLY);
-        return new RequestOrder(requests, keys.isPresent(), retried, checks.ignored(), options.faultModel());
+        return new RequestOrder(requests, keys.isPresent(), retried, checks.ignored());
     }
 
     private List<String> names(Predicate<Request> wanted) {

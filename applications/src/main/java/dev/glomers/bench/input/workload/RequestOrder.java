@@ -2,7 +2,6 @@ package dev.glomers.bench.input.workload;
 
 import dev.glomers.bench.client.template.Template;
 import dev.glomers.bench.input.workload.Request.AtEnd;
-import dev.glomers.bench.sim.FaultModel;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.generator.OpRule;
 import dev.glomers.bench.workload.generator.Plan;
@@ -22,12 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param unchecked the requests that no check looks at
  */
-record RequestOrder(
-        Map<String, Request> requests,
-        boolean isKeyed,
-        List<String> retriedWrites,
-        List<String> unchecked,
-        FaultModel model)
+record RequestOrder(Map<String, Request> requests, boolean isKeyed, List<String> retriedWrites, List<String> unchecked)
         implements OpRule {
     /** Marks an op of the end. */
     static final String FINAL = "final?";
@@ -36,7 +30,6 @@ record RequestOrder(
     List<Request> after(Op op) {
         return requests.values().stream()
                 .filter(request -> op.type() == OpType.OK && request.after().equals(Optional.of(op.f())))
-                .limit(model.sendsAllRequests() ? requests.size() : 1)
                 .toList();
     }
 

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.client.http.HttpMessage;
-import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -103,17 +102,6 @@ class UserSessionTest {
         user.invoke(earlier);
         endSession();
         assertEquals("info [:precondition-failed \"302 X, which asks for a login\"]", user.invoke("add"));
-    }
-
-    @Test
-    void aSavedTestOfAnEarlierReleaseKeepsItsDeadSession() {
-        WebService service = new WebService(KEYS, this::answer);
-        service.clients.limitPatience(Duration.ZERO);
-        WebService.User user = service.user();
-        user.invoke("read");
-        endSession();
-        assertTrue(user.invoke("read").contains("401"));
-        assertEquals(1, logins);
     }
 
     @Test

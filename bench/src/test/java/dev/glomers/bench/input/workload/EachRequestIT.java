@@ -34,11 +34,10 @@ class EachRequestIT {
     }
 
     @Test
-    void bothRequestsThatFollowAnotherAreSentExceptInAStoredTest() throws IOException {
+    void bothRequestsThatFollowAnotherAreSent() throws IOException {
         String requests = "one: {after: generate, @}\nother: {after: generate, @}";
 
         assertEquals(List.of("generate", "one", "other"), sent(run(requests, "--time-limit 20")));
-        assertEquals(List.of("generate", "one"), sent(run(requests, "--time-limit 20 --fault-model 3")));
     }
 
     @Test

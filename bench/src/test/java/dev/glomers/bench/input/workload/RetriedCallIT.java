@@ -2,6 +2,7 @@ package dev.glomers.bench.input.workload;
 
 import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.BenchRun;
 import dev.glomers.bench.client.Exchange;
@@ -28,24 +29,23 @@ class RetriedCallIT {
             """;
 
     @ParameterizedTest
-    @CsvSource({"forgets, 4, true, false", "keeps, 4, true, true", "refuses, 4, true, true", "forgets, 3, false, true"})
-    void onlyAServiceThatForgetsItsKeysPaysTwice(
-            String mode, int faultModel, boolean isRetried, String isValid, @TempDir Path directory)
+    @CsvSource({"forgets, false", "keeps, true", "refuses, true"})
+    void onlyAServiceThatForgetsItsKeysPaysTwice(String mode, String isValid, @TempDir Path directory)
             throws IOException {
         needs(Need.NAMESPACES, Need.PYTHON);
         Path service = Path.of("src/test/resources/nodes/payments.py").toAbsolutePath();
         Files.writeString(directory.resolve("app.yaml"), SYSTEM.formatted(service, mode));
         Files.writeString(directory.resolve("kill.txt"), """
-                test --system ./app.yaml --fault-model %s
+                test --system ./app.yaml
                 0 client 0 pay 1
                 500 kill app
                 3000 start app
                 9000 client 0 list
-                """.formatted(faultModel));
+                """);
 
         BenchRun run = BenchRun.of(directory, "test --scenario kill.txt");
 
         assertEquals(isValid, run.result("workload", "valid?"), run::toString);
-        assertEquals(isRetried, run.history().clientOps().anyMatch(op -> op.isMarked(Exchange.RETRIED_AFTER_RESTART)));
+        assertTrue(run.history().clientOps().anyMatch(op -> op.isMarked(Exchange.RETRIED_AFTER_RESTART)));
     }
 }

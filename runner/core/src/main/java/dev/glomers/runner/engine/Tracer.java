@@ -3,7 +3,6 @@ package dev.glomers.runner.engine;
 import dev.glomers.bench.jepsen.TracerReport;
 import dev.glomers.bench.process.cache.UsedFiles;
 import dev.glomers.bench.sim.EngineRules;
-import dev.glomers.bench.sim.FaultModel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +21,7 @@ import java.util.stream.IntStream;
  */
 public final class Tracer {
     /** The options that give nodes the simulator's rules. The tracer of an image up to 1.7 rejects them. */
-    static final List<String> RULES = EngineRules.tracerFlags(FaultModel.LATEST, true);
+    static final List<String> RULES = EngineRules.tracerFlags(true);
 
     /** The tracer exits with this code if it does not know an option. */
     static final int EXIT_BAD_USAGE = 2;

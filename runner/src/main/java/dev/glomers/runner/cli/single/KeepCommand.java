@@ -7,6 +7,7 @@ import dev.glomers.bench.hunt.shrink.ShrinkResult;
 import dev.glomers.bench.hunt.shrink.Shrinker;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.UnshrunkTest;
+import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.bench.regression.RegressionDraft;
@@ -177,8 +178,10 @@ public final class KeepCommand extends SingleTestCommand {
     private RegressionDraft draft(String bug, ScenarioRun run, Optional<UnshrunkTest> unshrunk) throws IOException {
         Optional<List<Cell>> named =
                 Optional.ofNullable(experiment).map(file -> arguments.selection.of(ExperimentArgument.read(file)));
+        // The test has just failed under today's rules.
+        TestPlan confirmed = run.plan().with(TestOption.FAULT_MODEL, TestOption.FAULT_MODEL.defaultValue());
         KeptTest kept =
-                KeptTest.of(run.plan(), run.scenario().withSeed(run.plan().seed()), named);
+                KeptTest.of(confirmed, run.scenario().withSeed(run.plan().seed()), named);
         Path whole = Files.createDirectories(directory).toAbsolutePath();
         RegressionFile settings = new RegressionFile(bug, variations, kept.build(), new TreeSet<>(), unshrunk);
         return RegressionDraft.of(kept.plan(), kept.scenario(), settings, whole)

@@ -26,13 +26,12 @@ import java.util.random.RandomGenerator;
 
 /**
  * Spreads a fault from the one node at which an episode has aimed it, such as the leader or a node at an injection point,
- * to a shape in that node's {@link VictimGroup}. Earlier fault models keep the fault to that node.
+ * to a shape in that node's {@link VictimGroup}.
  */
 final class FaultSpread {
     private final FaultContext test;
     private final LeaderGuess leader;
     private final RandomGenerator random;
-    private final boolean isOn;
     private final ShuffleBag<Split> splits;
     private final Map<Fault, Set<Split>> tried = new EnumMap<>(Fault.class);
 
@@ -40,12 +39,11 @@ final class FaultSpread {
         this.test = test;
         this.leader = leader;
         this.random = random;
-        this.isOn = test.faultModel().knowsClusters();
         this.splits = new ShuffleBag<>(random);
     }
 
     private Optional<VictimGroup> groupOf(Fault fault, String node) {
-        return isOn && FaultInjector.stopsNodes(fault)
+        return FaultInjector.stopsNodes(fault)
                 ? Optional.of(VictimGroup.of(test.victims(), fault, node))
                         .filter(group -> group.nodes().size() > 1)
                 : Optional.empty();
@@ -141,7 +139,7 @@ final class FaultSpread {
         Fault fault = op.fault();
         boolean hasKind =
                 fault == Fault.CLOCK_JUMP || FaultInjector.stopsNodes(fault) && !fault.has(FaultTrait.PARTITIONS);
-        if (!isOn || !hasKind) {
+        if (!hasKind) {
             return op;
         }
         List<String> whole = groupOf(fault, op.nodes().get(0))

@@ -67,7 +67,7 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
     /** Present if the node shares volumes. It then never runs at the same time as one of these. */
     private final Optional<VolumePeers> peers;
 
-    /** Empty if each read of stdin returns one whole message, as in the earlier fault models. */
+    /** Empty for a server, which gets no messages on its stdin. */
     private final Optional<StdinReads> reads;
 
     /** The offset that the tracer knows. A paused node learns of a new one only when it continues. */
@@ -116,20 +116,6 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
         this.clockOffset = life.machine().clockOffset();
         this.report = new ProcessReport(program.node());
         this.events = new TracedNodeEvents(program, life, report);
-    }
-
-    /** In the first fault model, the faults of the machine take effect only after the node's first step. */
-    @Override
-    public void afterStart() {
-        if (program.settings().faultModel().hasTimedWrites()) {
-            return;
-        }
-        if (!clockOffset.isZero()) {
-            setClockOffset(clockOffset);
-        }
-        if (life.machine().isDiskFull()) {
-            setDiskFull(true);
-        }
     }
 
     /** Waits until the node is idle for the first time. */

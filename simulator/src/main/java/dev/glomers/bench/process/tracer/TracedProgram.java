@@ -8,7 +8,6 @@ import dev.glomers.bench.process.program.NodeCommand;
 import dev.glomers.bench.process.races.NodeThreads;
 import dev.glomers.bench.process.volume.TestVolumes;
 import dev.glomers.bench.sim.EngineRules;
-import dev.glomers.bench.sim.FaultModel;
 import dev.glomers.bench.sim.MachineState;
 import dev.glomers.bench.sim.NodeLife;
 import dev.glomers.bench.sim.RunningNode;
@@ -57,7 +56,6 @@ public record TracedProgram(
      * @param container present if the node runs in an image; it needs a user
      * @param jvms how the node's JVMs start
      * @param date what the node's wall clock shows when the test begins
-     * @param faultModel how the disk and the clocks behave
      */
     public record Settings(
             boolean mayRunAhead,
@@ -66,8 +64,7 @@ public record TracedProgram(
             boolean preempts,
             Optional<InImage> container,
             JvmStarts jvms,
-            Instant date,
-            FaultModel faultModel) {}
+            Instant date) {}
 
     /** What all nodes of a test that run in images have in common. */
     public record InImage(TestVolumes volumes, VolumePeers peers) {}
@@ -104,7 +101,7 @@ public record TracedProgram(
             // No other node may run meanwhile, or real time would decide what each finds in a shared volume.
             tracer.awaitFirstStep();
         }
-        Optional<StdinReads> reads = hasMaelstromsPipes(life) ? Optional.of(new StdinReads(seed)) : Optional.empty();
+        Optional<StdinReads> reads = life.isServer() ? Optional.empty() : Optional.of(new StdinReads(seed));
         TracedNode started = new TracedNode(this, life, tracer, peers, reads);
         peers.ifPresent(others -> others.join(started));
         disk.ifPresent(simulated -> simulated.attach(started));
@@ -112,11 +109,6 @@ public record TracedProgram(
         // The wait is scheduled, so that all nodes of the test start in parallel.
         life.schedule(0, started::awaitStart);
         return started;
-    }
-
-    /** Whether the node's standard streams behave as they do when Maelstrom is at their other end. */
-    private boolean hasMaelstromsPipes(NodeLife life) {
-        return !life.isServer() && settings.faultModel().hasMaelstromsPipes();
     }
 
     private ProcessBuilder process(NodeLife life, long seed) throws IOException {
@@ -203,13 +195,9 @@ public record TracedProgram(
         Collections.addAll(command, "-b", Integer.toString(OneCore.next()));
         Collections.addAll(command, "-a", node.addresses().get(0));
         command.addAll(monitoring.tracerFlags(temporary));
-        command.addAll(EngineRules.tracerFlags(settings.faultModel(), !life.isServer()));
-        if (!settings.faultModel().hasTimedWrites()) {
-            command.add("-P");
-        } else {
-            Collections.addAll(command, "-T", ownStorage.toString());
-            command.addAll(tracerFlags(life.machine()));
-        }
+        command.addAll(EngineRules.tracerFlags(!life.isServer()));
+        Collections.addAll(command, "-T", ownStorage.toString());
+        command.addAll(tracerFlags(life.machine()));
         if (disk.isPresent()) {
             command.addAll(disk.get().tracerFlags(ownStorage));
             Collections.addAll(command, "-B", Integer.toString(disk.get().powerFailures()));

@@ -19,12 +19,11 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * <p>Maelstrom 0.2.4 has a bug here: it also draws states that it no longer keeps, and its ring buffer then wraps around
  * to a kept one. So a client that is more than 32 changes behind may see an older state after a newer one. The simulator
- * does the same from fault model 5 on.
+ * does the same.
  */
 final class SequentialStore implements Service {
     private final int kept;
     private final RandomGenerator random;
-    private final boolean wrapsAround;
     /** The values of each key in the last states, by the number of the first state with that value. */
     private final Map<JsonNode, NavigableMap<Long, JsonNode>> values = new LinkedHashMap<>();
     /** The number of the newest state, from 0. */
@@ -32,15 +31,14 @@ final class SequentialStore implements Service {
     /** The number of the newest state that each client has seen. */
     private final Map<String, Long> seen = new TreeMap<>();
 
-    SequentialStore(int kept, RandomGenerator random, boolean wrapsAround) {
-        this.wrapsAround = wrapsAround;
+    SequentialStore(int kept, RandomGenerator random) {
         this.kept = kept;
         this.random = random;
     }
 
     @Override
     public Optional<ObjectNode> answer(String client, ObjectNode body) {
-        long oldest = Math.max(seen.getOrDefault(client, 0L), wrapsAround ? 0 : newest - kept + 1);
+        long oldest = seen.getOrDefault(client, 0L);
         long drawn = oldest + random.nextLong(newest - oldest + 1);
         KeyValueRequest request = new KeyValueRequest(body, false);
         NavigableMap<Long, JsonNode> ofKey = values.computeIfAbsent(request.key(), key -> new TreeMap<>());

@@ -49,19 +49,17 @@ public final class Services {
     public static void start(Network network, Function<String, RandomGenerator> randomness, Consumer<String> warnings) {
         Services services = new Services(network, warnings);
         for (String id : IDS) {
-            Service service =
-                    create(id, randomness.apply(id), network.faultModel().hasMaelstromsServices());
+            Service service = create(id, randomness.apply(id));
             network.attach(id, packet -> services.receive(id, service, packet));
         }
     }
 
-    /** @param hasQuirks whether the stores are as weak as those of Maelstrom 0.2.4, and not only as its manual says */
-    static Service create(String id, RandomGenerator random, boolean hasQuirks) {
+    static Service create(String id, RandomGenerator random) {
         return switch (id) {
-            case "lin-kv" -> new SequentialStore(1, random, false);
+            case "lin-kv" -> new SequentialStore(1, random);
             case "lin-tso" -> timestamps();
-            case "lww-kv" -> new EventualStore(random, !hasQuirks);
-            case "seq-kv" -> new SequentialStore(32, random, hasQuirks);
+            case "lww-kv" -> new EventualStore(random);
+            case "seq-kv" -> new SequentialStore(32, random);
             default -> throw new IllegalArgumentException("no auxiliary node " + id + " among " + IDS);
         };
     }

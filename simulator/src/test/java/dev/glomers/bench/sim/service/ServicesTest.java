@@ -117,7 +117,7 @@ class ServicesTest {
 
     @Test
     void timestampsRiseAndNoneIsGivenOutTwice() {
-        Service service = Services.create("lin-tso", new SplittableRandom(1), false);
+        Service service = Services.create("lin-tso", new SplittableRandom(1));
         for (int i = 0; i < 100; i++) {
             assertEquals("{\"type\":\"ts_ok\",\"ts\":" + i + "}", ask(service, "n" + i % 3, "{\"type\":\"ts\"}"));
         }
@@ -125,7 +125,7 @@ class ServicesTest {
 
     @Test
     void theLinearizableStoreAlwaysShowsTheLastWrite() {
-        Service service = Services.create("lin-kv", new SplittableRandom(1), false);
+        Service service = Services.create("lin-kv", new SplittableRandom(1));
         for (int i = 0; i < 100; i++) {
             write(service, "n" + i % 3, i);
             assertEquals(i, read(service, "n" + i % 2));
@@ -133,20 +133,18 @@ class ServicesTest {
     }
 
     @Test
-    void theSequentialStoreShowsAtMost32OldStatesAndNeverGoesBackForAClient() {
+    void theSequentialStoreShowsAtMost32OldStates() {
         for (long seed = 0; seed < 50; seed++) {
-            Service service = Services.create("seq-kv", new SplittableRandom(seed), false);
+            Service service = Services.create("seq-kv", new SplittableRandom(seed));
             SplittableRandom random = new SplittableRandom(seed);
-            long last = -1;
             long stale = 0;
             for (int i = 0; i < 500; i++) {
                 write(service, "writer", i);
                 assertEquals(i, read(service, "writer"), "a client sees its own writes, seed " + seed);
                 if (random.nextInt(40) == 0) {
                     long shown = read(service, "reader");
-                    assertTrue(shown >= last && shown > i - 32, shown + " after " + last + ", seed " + seed);
+                    assertTrue(shown > i - 32, shown + " after " + i + ", seed " + seed);
                     stale += shown < i ? 1 : 0;
-                    last = shown;
                 }
             }
             assertTrue(stale > 0, "seed " + seed);
@@ -162,7 +160,7 @@ class ServicesTest {
     private static int countStepsBack(int changes) {
         int stepsBack = 0;
         for (long seed = 0; seed < 50; seed++) {
-            Service service = Services.create("seq-kv", new SplittableRandom(seed), true);
+            Service service = Services.create("seq-kv", new SplittableRandom(seed));
             write(service, "reader", -1);
             for (int i = 0; i < changes; i++) {
                 write(service, "writer", i);
@@ -178,7 +176,7 @@ class ServicesTest {
     @Test
     void changesOfTheSequentialStoreActOnItsNewestState() {
         for (long seed = 0; seed < 50; seed++) {
-            Service service = Services.create("seq-kv", new SplittableRandom(seed), false);
+            Service service = Services.create("seq-kv", new SplittableRandom(seed));
             for (int i = 0; i < 20; i++) {
                 write(service, "n1", i);
             }
@@ -195,7 +193,7 @@ class ServicesTest {
     void aWriteWithoutEffectMayActOnAnOldStateOfTheSequentialStore() {
         TreeSet<Long> shown = new TreeSet<>();
         for (long seed = 0; seed < 50; seed++) {
-            Service service = Services.create("seq-kv", new SplittableRandom(seed), false);
+            Service service = Services.create("seq-kv", new SplittableRandom(seed));
             write(service, "n1", 1);
             assertEquals(
                     "{\"type\":\"cas_ok\"}",
@@ -217,11 +215,11 @@ class ServicesTest {
     }
 
     @Test
-    void theEventualStoreLosesSomeWritesAndForgetsForAWhile() {
+    void theEventualStoreLosesSomeWritesAndForgetsOthers() {
         int lost = 0;
         int forgotten = 0;
         for (long seed = 0; seed < 100; seed++) {
-            Service service = Services.create("lww-kv", new SplittableRandom(seed), false);
+            Service service = Services.create("lww-kv", new SplittableRandom(seed));
             write(service, "n1", 1);
             write(service, "n2", 2);
             forgotten += read(service, "n2") != 2 ? 1 : 0;
@@ -234,11 +232,10 @@ class ServicesTest {
         assertTrue(forgotten > 5 && forgotten < 95, "reads of one's own write that fail in 100: " + forgotten);
     }
 
-    @ParameterizedTest
-    @CsvSource({"false, 1", "true, 2"})
-    void replicasOfTheEventualStoreComeToAgreeOnlyWithoutMaelstromsQuirk(boolean hasQuirks, int values) {
+    @Test
+    void replicasOfTheEventualStoreNeverComeToAgree() {
         for (long seed = 0; seed < 50; seed++) {
-            Service service = Services.create("lww-kv", new SplittableRandom(seed), hasQuirks);
+            Service service = Services.create("lww-kv", new SplittableRandom(seed));
             for (int i = 0; i < 20; i++) {
                 write(service, "n1", i);
             }
@@ -249,7 +246,7 @@ class ServicesTest {
             for (int i = 0; i < 50; i++) {
                 shown.add(read(service, "n1"));
             }
-            assertEquals(values, shown.size(), "seed " + seed);
+            assertEquals(2, shown.size(), "seed " + seed);
         }
     }
 
@@ -260,7 +257,7 @@ class ServicesTest {
     }
 
     private static List<String> conversation(String id) {
-        Service service = Services.create(id, new Seed(7).fork(id).stream(), true);
+        Service service = Services.create(id, new Seed(7).fork(id).stream());
         List<String> answers = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
             answers.add(ask(service, "n" + i % 3, "{\"type\":\"write\",\"key\":" + i % 7 + ",\"value\":" + i + "}"));

@@ -20,7 +20,6 @@ import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.scenario.Event;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.session.Recovery;
-import dev.glomers.bench.sim.FaultModel;
 import dev.glomers.checkers.Obligation;
 import dev.glomers.checkers.text.Warning;
 import dev.glomers.runner.archive.CellStatus;
@@ -70,12 +69,6 @@ public record HuntTest(
 
     private static Hunt named(String method) {
         return Objects.requireNonNull(Hunt.byName().get(method), method);
-    }
-
-    /** The test that a release with this fault model has made of the seed. */
-    static HuntTest inModel(FaultModel model, Cell cell, long seed, String method) {
-        PreparedTest usual = cell.test(seed);
-        return of(cell, usual.withPlan(usual.plan().with(TestOption.FAULT_MODEL, model.label())), seed, named(method));
     }
 
     private static HuntTest of(Cell cell, PreparedTest usual, long seed, Hunt hunt) {

@@ -4,11 +4,8 @@ import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.SavedTests;
 import dev.glomers.bench.nemesis.Fault;
-import dev.glomers.bench.plan.Role;
-import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.regression.RegressionFile;
 import dev.glomers.bench.session.Session;
-import dev.glomers.bench.sim.FaultModel;
 import dev.glomers.bench.support.yaml.Problem;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.FailureName;
@@ -128,35 +125,7 @@ public final class KnownFailures {
                 .map(file -> HuntTest.unvaried(
                         cell, SavedTests.load(file, Path.of("").toAbsolutePath())))
                 .orElseGet(() -> HuntTest.of(cell, entry.seed().orElseThrow(), method));
-        // An entry does not say which release has found its seed, which gives another test in each fault model.
-        for (FaultModel model :
-                entry.scenario().isEmpty() ? formerModels(test.test().plan()) : List.<FaultModel>of()) {
-            HuntTest former = HuntTest.inModel(model, cell, entry.seed().orElseThrow(), method);
-            Grading grading = rerun(former);
-            if (grading.failure().isFailure()) {
-                addTest(entry, cell, method, former, grading);
-                return;
-            }
-        }
         addTest(entry, cell, method, test, rerun(test));
-    }
-
-    /** In 1.4, a seed took other pairs. In 1.5, it gave Maelstrom's messages and the first kill other times, and faults other shapes. */
-    private static List<FaultModel> formerModels(TestPlan plan) {
-        List<FaultModel> models = new ArrayList<>();
-        if (plan.workload().sendsPairs()) {
-            models.add(FaultModel.V2);
-        }
-        boolean hasShapes = plan.nodes().size() > 1
-                && !plan.faults().isEmpty()
-                && !plan.workload().sendsPairs();
-        if (plan.faultModel().isNewerThan(FaultModel.V3)
-                && (plan.killsNeedWork()
-                        || hasShapes
-                        || plan.nodeRoles().stream().anyMatch(Role::speaksMaelstrom))) {
-            models.add(FaultModel.V3);
-        }
-        return models;
     }
 
     private void addTest(KnownEntry entry, Cell cell, String method, HuntTest test, Grading grading)
