@@ -89,6 +89,9 @@ def show(names: list[str], attempt: Callable[[Find, Workplace], bool], glomers: 
     exit_code = PASSED
     for system, find in (finds[name] for name in names or finds):
         print(f"{system.title} {system.version}: {find.summary}", flush=True)
+        if attempt is replay and find.replays_at and not names:
+            print(f"{find.name} is left out, because it replays only with Glomers at the commit {find.replays_at}.\n", flush=True)
+            continue
         try:
             has_shown = attempt(find, Workplace(system, glomers))
             print(f"{find.name}: the bug has {'shown' if has_shown else 'NOT shown'}.\n", flush=True)

@@ -31,6 +31,7 @@ class Find:
     without_glomers: str  # a shell command, which exits with 0 only if it has seen the bug
     needs_cluster_and_fault: bool  # at least two servers and a fault
     doubt: str  # why a maintainer could dispute it; if not empty, it is listed apart
+    replays_at: str  # the last commit of Glomers at which the scenario shows the bug; empty if it still does
     directory: Path
 
     @property
@@ -147,5 +148,6 @@ def read_find(name: str, data: dict[str, Any], directory: Path) -> Find:
         without_glomers=data["without-glomers"],
         needs_cluster_and_fault=data.get("needs-cluster-and-fault", False),
         doubt=data.get("doubt", ""),
+        replays_at=data.get("replays-at", ""),
         directory=directory,
     )
