@@ -36,6 +36,17 @@ expect 'a copy of a directory has its links, times and holes' 'old 1234 10737418
 expect 'another node gets its own copy, which it can delete' 'old gone' "$(node c2 "cat $user/data/log; rm -r $user && echo gone")"
 expect 'a copy survives a restart, and the original stays as it was' 'old c1 old' "$(node c1 "cat $user/data/log") $(cat "$user/data/log")"
 expect 'the copy is small, and closed to other users' '700 small' "$(stat -c %a c1) $( (($(du -sk c1 | cut -f 1) < 10000)) && echo small)"
+append='echo "$(uname -n)" >>"$1/log"; cat "$1/log"'
+echo old >"$shm/log"
+for named in "$user/data" "../${user##*/}/data" "$shm"; do
+  rm -rf a1 a2
+  expect "each node gets its own copy of the argument $named" 'old a1 old a2 old' \
+    "$({ for name in a1 a2; do run -H $name -m $name sh -c "$append" sh "$named"; done; cat "$named/log"; } | xargs)"
+done
+expect 'and of a directory in a variable' 'old a3 old' \
+  "$(DATA=$user/data node a3 'cd "$DATA"; echo a3 >>log; cat log') $(cat "$user/data/log")"
+cp /bin/touch "$user/touch"
+expect 'the directory of the program is shared' shared "$(run -H a4 -m a4 "$user/touch" "$user/shared"; cd "$user" && ls shared)"
 (cd "$user/data" && seq 10000 | xargs touch)
 expect 'a large directory is read-only' 'old refused' "$(node c3 "cat $user/data/log; touch $user/new 2>/dev/null || echo refused")"
 expect 'changes to a file directly in /tmp stay private' 'original changed original' \

@@ -11,8 +11,8 @@
 #include "core/threads.h"
 #include "core/watchdog.h"
 #include "disk/disk.h"
-#include "isolation/no_sockets.h"
 #include "isolation/policy.h"
+#include "isolation/real_clock.h"
 #include "isolation/unix_sockets.h"
 #include "jvm/options.h"
 #include "machine/accounts.h"
@@ -61,7 +61,7 @@ static const char usage[] =
     "                    [-R RECORD [-M TEXT]...] [-L LIST [-K PROGRAM]] [-N] [-v] COMMAND [ARGUMENT]...\n"
     "       virtual-time -d DIRECTORY -D FILE [-E MODEL] [-t NANOS] -F 'power-failure [SEED]'\n"
     "       virtual-time -C RECORD RECORD [RECORD RECORD]...\n"
-    "       virtual-time --without-sockets COMMAND [ARGUMENT]...\n"
+    "       virtual-time --new-network|--network-of PID|--without-sockets COMMAND [ARGUMENT]...\n"
     "  -s  which run of the command this is: the same seed gives the same run\n"
     "  -t  when the clock begins, in nanoseconds\n"
     "  -e  what the wall clock shows at the time 0, in seconds since 1970\n"
@@ -268,6 +268,8 @@ static void seal_machine(const struct options *options) {
 
 int main(int argc, char **argv) {
     if (argc > 1 && !strcmp(argv[1], "--supervise")) return start_service(argc - 1, argv + 1);
+    if (argc > 2 && !strcmp(argv[1], "--new-network")) execute_in_new_network(argv + 2);
+    if (argc > 3 && !strcmp(argv[1], "--network-of")) execute_in_network_of(argv[2], argv + 3);
     if (argc > 2 && !strcmp(argv[1], "--without-sockets")) execute_without_sockets(argv + 2);
     struct options options = parse_options(argc, argv);
     if (options.compares) return compare_records(options.command, (argc - optind) / 2);

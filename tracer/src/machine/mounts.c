@@ -39,10 +39,11 @@ enum { MAX_GIVEN = 8 };
 static const char *given[MAX_GIVEN];
 static int given_fds[MAX_GIVEN], given_count;
 
-// Describes a top-level entry of a private directory that shows the host's file or directory of the same name.
+// Describes a top-level entry of a private directory that the node gets from the host before it starts.
 static struct kept_entry {
     char *path;
     int host_fd;
+    bool is_shared;  // Otherwise the node gets a copy.
 } * kept;
 static int kept_count;
 
@@ -60,22 +61,27 @@ static int top_level_entry(const char *path, char entry[PATH_MAX]) {
     return -1;
 }
 
-static void keep_entry_of(const char *path) {
+static void keep_entry_of(const char *path, bool is_shared) {
     char entry[PATH_MAX];
     if (top_level_entry(path, entry) < 0) return;
-    for (int i = 0; i < kept_count; i++)
-        if (!strcmp(kept[i].path, entry)) return;
+    for (int i = 0; i < kept_count; i++) {
+        if (strcmp(kept[i].path, entry)) continue;
+        kept[i].is_shared |= is_shared;
+        return;
+    }
     kept = realloc(kept, (size_t) (kept_count + 1) * sizeof *kept);
     if (!kept) fail("realloc");
-    kept[kept_count++].path = strdup(entry);
+    kept[kept_count++] = (struct kept_entry){.path = strdup(entry), .is_shared = is_shared};
 }
 
-void keep_path(const char *path) {
+static void keep_entries_of(const char *path, bool is_shared) {
     char resolved[PATH_MAX];
     if (!path || !realpath(path, resolved)) return;
-    keep_entry_of(path);
-    keep_entry_of(resolved);
+    keep_entry_of(path, is_shared);
+    keep_entry_of(resolved, is_shared);
 }
+
+void keep_path(const char *path) { keep_entries_of(path, true); }
 
 void keep_output_file(const char *path) {
     if (!path) return;
@@ -101,8 +107,8 @@ static void keep_python_modules(const char *script) {
     globfree(&modules);
 }
 
-// Directories in /run hold the sockets and locks of servers, which nodes must not share.
-static void keep_if_named(const char *path) {
+// Directories in /run hold the sockets and locks of servers, so nodes find them empty.
+static void keep_if_named(const char *path, bool is_shared) {
     struct stat s;
     char entry[PATH_MAX];
     // The node may create the file later, in a directory of the user.
@@ -111,25 +117,34 @@ static void keep_if_named(const char *path) {
         path = entry;
     }
     bool is_in_run = starts_with(path, "/run/") || starts_with(path, "/var/run/");
-    if (S_ISREG(s.st_mode) || (S_ISDIR(s.st_mode) && !is_in_run)) keep_path(path);
+    if (S_ISREG(s.st_mode) || (S_ISDIR(s.st_mode) && !is_in_run)) keep_entries_of(path, is_shared);
     if (S_ISREG(s.st_mode)) keep_python_modules(path);
 }
 
-// A word may be a path, or an option such as --config=PATH.
+// The supervisor's own options come before the node's program.
+static const char *find_program(char **command) {
+    if (!command[0] || !command[1] || strcmp(command[1], "--supervise")) return command[0];
+    while (*command && strcmp(*command, "--")) command++;
+    return *command ? command[1] : NULL;
+}
+
+// A word may be a path, or an option such as --config=PATH. Only the program is shared.
 static void keep_paths_in_command(char **command) {
+    const char *program = find_program(command);
     for (; *command; command++) {
         const char *value = strchr(*command, '=');
-        keep_if_named(value && **command != '/' ? value + 1 : *command);
+        bool is_program = *command == program && strchr(program, '/');
+        keep_if_named(value && **command != '/' ? value + 1 : *command, is_program);
     }
 }
 
-// A value may be a path, or a list of paths such as PATH.
+// A value may be a path, or a list of paths. Only the programs in PATH are shared.
 static void keep_paths_in_environment(void) {
     for (char **variable = environ; *variable; variable++) {
         for (const char *before = strchr(*variable, '='); before; before = strchr(before + 1, ':')) {
             char path[PATH_MAX], entry[PATH_MAX];
             snprintf(path, sizeof path, "%.*s", (int) strcspn(before + 1, ":"), before + 1);
-            if (top_level_entry(path, entry) >= 0) keep_if_named(path);
+            if (top_level_entry(path, entry) >= 0) keep_if_named(path, starts_with(*variable, "PATH="));
         }
     }
 }
@@ -230,9 +245,25 @@ static void mount_directories(const char *directory) {
         bind_mount(own_fds[i], private_directories[i]);
     }
     for (int i = 0; i < kept_count; i++)
-        if (kept[i].host_fd >= 0) bind_mount(kept[i].host_fd, kept[i].path);
+        if (kept[i].host_fd >= 0 && kept[i].is_shared) bind_mount(kept[i].host_fd, kept[i].path);
     for (int i = 0; i < PRIVATE_COUNT; i++)
         if (i >= RUN || host_fds[i] >= 0) add_own_mount(private_directories[i]);
+}
+
+// This cannot wait for the first use, which may be through a relative path or a link, or in /run or /dev/shm.
+static void copy_kept_entry(const struct kept_entry *named) {
+    char entry[PATH_MAX], on_host[32];
+    struct stat s;
+    snprintf(on_host, sizeof on_host, "/proc/self/fd/%d", named->host_fd);
+    if (top_level_entry(named->path, entry) < RUN) import_host_entry(entry);
+    else if (!access(entry, F_OK) || stat(on_host, &s)) log_line("%s is not copied", entry);
+    else if (S_ISREG(s.st_mode)) copy_file(on_host, entry, &s);
+    else if (!has_read_only_views || is_small_directory(on_host)) copy_directory(on_host, entry);
+    else {
+        bind_mount(dup(named->host_fd), entry);
+        if (!try_to_make_read_only(entry)) fail(entry);
+    }
+    close(named->host_fd);
 }
 
 void enter_mount_namespace(const char *directory, char **command) {
@@ -254,6 +285,8 @@ void enter_mount_namespace(const char *directory, char **command) {
     if (working_directory && chdir(working_directory)) log_line("%s: %s", working_directory, strerror(errno));
     free(working_directory);
     has_mounts = true;
+    for (int i = 0; i < kept_count; i++)
+        if (kept[i].host_fd >= 0 && !kept[i].is_shared) copy_kept_entry(&kept[i]);
 }
 
 static int compare_names(const void *a, const void *b) { return strcmp(a, b); }

@@ -22,9 +22,9 @@ void mount_given_directories(void);
 bool try_to_make_read_only(const char *target);
 
 // Mounts subdirectories of `directory` as /tmp and /var/tmp, and empty file systems as /run and /dev/shm. The working
-// directory and the paths in the command and in the environment stay visible. If this machine forbids the mounts, it
-// says so on stderr, and the node shares the host's directories; after give_directory, the tracer exits instead. The
-// tracer must have only one thread.
+// directory, the program and the directories in PATH stay shared. The node gets copies of the other paths in the
+// command and in the environment. If this machine forbids the mounts, it says so on stderr, and the node shares the
+// host's directories; after give_directory, the tracer exits instead. The tracer must have only one thread.
 void enter_mount_namespace(const char *directory, char **command);
 
 // Is called before a program uses a path. If its top-level entry in /tmp exists only on the host, the node gets a copy,

@@ -13,6 +13,7 @@ import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -148,10 +149,8 @@ class IsolationIT {
             BenchRun run = run(CLIENT, "--clock auto --compute-limit 1", "late " + database.location());
             assertSays(run, "real clock, seed");
             assertEquals(List.of(), database.requests());
-            assertSays(run, "PermissionError");
-            assertSays(run, "if they need sockets, set network: host");
-            // A replay reads this plan.
-            assertTrue(run.text("plan.json").matches("(?s).*\"network\" ?: \"isolated\".*"), run.text("plan.json"));
+            assertSays(run, "ConnectionRefusedError");
+            assertSays(run, "set network: host");
         }
     }
 
@@ -176,13 +175,65 @@ class IsolationIT {
         }
     }
 
-    @Test
-    void onTheRealClockIsolatedNodesRunButReachNothing() throws IOException {
-        try (OutsideDatabase database = database("unix")) {
-            String flags = "--clock real --network isolated";
-            assertSays(run(CLIENT, flags, "crashing " + database.location()), "set network: host");
+    @ParameterizedTest
+    @ValueSource(strings = {"tcp", "unix"})
+    void onTheRealClockANodeReachesAnOutsideDatabaseOnlyWithTheOptionThatItsErrorNames(String transport)
+            throws IOException {
+        try (OutsideDatabase database = database(transport)) {
+            String arguments = "crashing " + database.location();
+            assertSays(run(CLIENT, "--clock real", arguments), "set network: host");
             assertEquals(List.of(), database.requests());
-            assertEquals(Bench.VALID, run(CLIENT, flags, "idle 1").exitCode());
+
+            BenchRun allowed = run(CLIENT, "--clock real --network host", arguments);
+            assertEquals(Bench.VALID, allowed.exitCode(), allowed::toString);
+            assertEquals(List.of("SET"), database.requests());
+        }
+    }
+
+    @Test
+    void onTheRealClockANodeUsesItsOwnServerOnAPortThatIsTakenOutside() throws IOException {
+        try (OutsideDatabase database = database("tcp")) {
+            BenchRun run = run(CLIENT, "--clock real", "spinning " + database.location());
+            assertEquals(Bench.VALID, run.exitCode(), run::toString);
+            assertEquals(List.of(), database.requests());
+        }
+    }
+
+    @Test
+    void onTheRealClockTheNodesOfATestShareOneNetwork() throws IOException {
+        BenchRun run = BenchRun.of(
+                directory,
+                List.of(
+                        "test",
+                        "-w",
+                        "echo",
+                        "--node-count",
+                        "2",
+                        "--time-limit",
+                        "1",
+                        "--clock",
+                        "real",
+                        "--bin",
+                        "/bin/sh",
+                        "--",
+                        "-c",
+                        "readlink /proc/self/ns/net >&2; exec " + node(CLIENT) + " idle 1"));
+        String network = run.text("node-logs/n0.log").strip();
+        assertEquals(network, run.text("node-logs/n1.log").strip());
+        assertTrue(network.startsWith("net:"), network);
+        assertNotEquals(Files.readSymbolicLink(Path.of("/proc/self/ns/net")).toString(), network);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"crashing, 'if its nodes need sockets, set network: host'", "idle, Everything looks good"})
+    @Tag("long")
+    void onTheRealClockWithoutNamespacesOrdinaryNodesRunAndNoneReachesOutside(String behaviour, String text)
+            throws IOException, InterruptedException {
+        try (OutsideDatabase database = database("tcp")) {
+            String console = consoleBehind(List.of("unshare", "--user"), CLIENT, behaviour, database, "--clock=real");
+            assumeFalse(console.startsWith("unshare:"), console);
+            assertTrue(console.contains(text), console);
+            assertEquals(List.of(), database.requests(), console);
         }
     }
 
@@ -205,7 +256,7 @@ class IsolationIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"crashing, 'if they need sockets, set network: host'", "idle, Everything looks good"})
+    @CsvSource({"crashing, 'set network: host'", "idle, Everything looks good"})
     @Tag("long")
     void wherePtraceIsForbiddenOrdinaryNodesRunAndNoneReachesOutside(String behaviour, String text)
             throws IOException, InterruptedException {
@@ -220,12 +271,14 @@ class IsolationIT {
     }
 
     /** Runs the bench in a process of its own, behind a command that restricts it. */
-    private String consoleBehind(List<String> prefix, String node, String behaviour, OutsideDatabase database)
+    private String consoleBehind(
+            List<String> prefix, String node, String behaviour, OutsideDatabase database, String... flags)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(prefix);
         command.add(Path.of("bin/bench").toAbsolutePath().toString());
-        command.addAll(List.of("test", "-w", "echo", "--node-count", "1", "--time-limit", "1", "--bin"));
-        command.addAll(List.of(node(node).toString(), "--", behaviour, database.location()));
+        command.addAll(List.of("test", "-w", "echo", "--node-count", "1", "--time-limit", "1"));
+        command.addAll(List.of(flags));
+        command.addAll(List.of("--bin", node(node).toString(), "--", behaviour, database.location()));
         Process bench = new ProcessBuilder(command)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
@@ -242,8 +295,7 @@ class IsolationIT {
         try (OutsideDatabase database = database("tcp")) {
             BenchRun run = run(CLIENT, "--compute-limit 2 --network " + network, "busy " + database.location());
             assertSays(run, "raise compute-limit");
-            // With network: isolated, the node could not listen on the real clock, so that is no advice.
-            assertEquals(network.equals("auto"), run.console().contains("use --clock real"), run::toString);
+            assertSays(run, "use --clock real");
             assertFalse(run.console().contains("real clock, seed"), run::toString);
         }
     }

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a node sees of its machine. The tracer's own tests cover each file and each syscall. */
 class OwnMachineIT {
@@ -76,7 +78,7 @@ class OwnMachineIT {
     @Test
     void aNodeThatListensIsStartedOnlyOnce() throws IOException {
         Path starts = Files.createFile(directory.resolve("starts"));
-        valid(directory, "--node-count 1 -- count_start=" + starts);
+        valid(directory, "--node-count 1 --cwd " + directory + " -- count_start=" + starts);
         assertEquals(List.of("started"), Files.readAllLines(starts));
     }
 
@@ -93,12 +95,12 @@ class OwnMachineIT {
         assertEquals(List.of("refused", "hello"), log(run, "n0"));
     }
 
-    @Test
-    void aDirectoryThatANodeFindsInTmpIsCopiedForIt() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"--node-count 2 -- read_and_write=", "--node-count 2 -- read_and_write:"})
+    void aDirectoryInTmpIsCopiedForEachNodeWhetherOrNotItsPathIsRecognized(String flags) throws IOException {
         assumeTrue(directory.startsWith("/tmp"));
         Files.writeString(directory.resolve("input"), "of the user");
-        String backwards = new StringBuilder(directory.toString()).reverse().toString();
-        BenchRun run = valid(directory, "--node-count 2 -- read_and_write:" + backwards);
+        BenchRun run = valid(directory, flags + directory);
         assertEquals(List.of("of the user"), log(run, "n0"));
         assertEquals(List.of(), run.warnings());
         try (Stream<Path> files = Files.list(directory)) {

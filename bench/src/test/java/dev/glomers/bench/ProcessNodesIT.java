@@ -64,7 +64,10 @@ class ProcessNodesIT {
     }
 
     private BenchRun run(Path directory, String workload, String node, String options) {
-        return test(directory, "-w " + workload + " --bin " + NODES.resolve(node + ".sh") + " --seed 1 " + options);
+        // Nodes share only their working directory with the test.
+        String where = options.contains(directory.toString()) ? " --cwd " + directory : "";
+        String program = " --bin " + NODES.resolve(node + ".sh");
+        return test(directory, "-w " + workload + program + where + " --seed 1 " + options);
     }
 
     private BenchRun test(Path directory, String arguments) {

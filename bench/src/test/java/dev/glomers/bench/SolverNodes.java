@@ -36,6 +36,10 @@ public final class SolverNodes {
                 words.addAll(tuple);
             }
         }
+        if (mistake.endsWith("/file")) {
+            // These nodes cheat with a file, which they can share only in their working directory.
+            words.addAll(List.of("--cwd", directory.toString()));
+        }
         words.addAll(List.of("--bin", DIRECTORY.resolve(node).toString(), "--", mistake, directory.toString()));
         return BenchRun.of(directory, words);
     }

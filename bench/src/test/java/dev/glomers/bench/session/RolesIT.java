@@ -53,7 +53,8 @@ final class RolesIT {
     }
 
     private Role database(int probedPort) {
-        Launch launch = python("database.py", "$ADDRESS")
+        Launch launch = python(SYSTEM.resolve("database.py").toString(), "$ADDRESS")
+                .withDirectory(directory)
                 .withVariable("SENDERS", directory.resolve("senders").toString());
         return Role.backing("db", 1, launch, new Readiness.OpenPort(probedPort, START));
     }

@@ -19,6 +19,7 @@ import dev.glomers.runner.archive.ReplayRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -37,11 +38,14 @@ final class TwiceIT {
     @TempDir
     private Path directory;
 
+    private Path node;
     private Path counter;
 
     @BeforeEach
     void createTheCounter() throws IOException {
         needs(Need.VIRTUAL_TIME);
+        // A node can change the counter only if that lies in its project.
+        node = Files.copy(NODE, directory.resolve(NODE.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
         counter = Files.writeString(directory.resolve("runs"), "0\n");
     }
 
@@ -59,7 +63,7 @@ final class TwiceIT {
     }
 
     private String counting(String flags, String mode) {
-        return "unique-ids --node " + NODE + SHORT + flags + " -- " + counter + " " + mode;
+        return "unique-ids --node " + node + SHORT + flags + " -- " + counter + " " + mode;
     }
 
     private Path experiment(String mode, String expectations) throws IOException {
@@ -70,7 +74,7 @@ final class TwiceIT {
                 node: {command: [%s, %s, %s]}
                 options: {node-count: 1, time-limit: 1, rate: 10}
                 expectations: {%s}
-                """.formatted(NODE, counter, mode, expectations));
+                """.formatted(node, counter, mode, expectations));
     }
 
     private CellRecord onlyCell() {

@@ -6,7 +6,7 @@ import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.process.os.UserAccount;
-import dev.glomers.bench.process.tracer.SocketFilter;
+import dev.glomers.bench.process.tracer.RealClockIsolation;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.support.NodeHost;
 import java.util.List;
@@ -49,7 +49,7 @@ final class MachineRules {
                     plan.value(TestOption.SYNC_DELAY),
                     "needs nodes that are processes in virtual time: only these have a simulated disk");
         }
-        if (plan.lacksRequiredIsolation() && !SocketFilter.isAvailable()) {
+        if (plan.lacksRequiredIsolation() && RealClockIsolation.of(plan.network()) == RealClockIsolation.NONE) {
             throw InvalidTestException.ofFlag(
                     "--network",
                     "isolated",

@@ -66,9 +66,7 @@ public final class NodeProcess implements RunningNode {
         this.loop = loop;
         this.life = life;
         Files.createDirectories(storage);
-        List<String> words = new ArrayList<>(prefix);
-        words.addAll(command.words(storage.toAbsolutePath()));
-        this.family = ProcessFamily.start(command.process(words, storage));
+        this.family = ProcessFamily.start(prefix, command.process(command.words(storage.toAbsolutePath()), storage));
         this.process = family.root();
         this.stdout = new LineSplitter(process.getInputStream(), NodeLine.MAX_BYTES);
     }

@@ -50,8 +50,7 @@ public final class EndlessNodes extends RuntimeException {
 
     Warning whyReal(SessionRecorder recorder) throws IOException {
         String cause = advice.cause() + ", so this test ran on the real clock, and another run may differ";
-        return new Warning(
-                Warning.Kind.REAL_CLOCK, "", withPlace(recorder, cause, advice.fix(), IsolationWarnings.onRealClock()));
+        return new Warning(Warning.Kind.REAL_CLOCK, "", withPlace(recorder, cause, advice.fix()));
     }
 
     /** Why the test ended, if it needs virtual time. */
@@ -59,8 +58,7 @@ public final class EndlessNodes extends RuntimeException {
         Sentences why = withPlace(
                 recorder,
                 advice.cause() + ", so this test would take very long in virtual time",
-                advice.fix() + (hasRealClock ? "; or use --clock real, which does not isolate the nodes" : ""),
-                "");
+                advice.fix() + (hasRealClock ? "; or use --clock real" : ""));
         return new NodeFailure(
                 new Warning(node.isEmpty() ? Warning.Kind.CRASH : Warning.Kind.HANG, node, why),
                 "",
@@ -70,12 +68,11 @@ public final class EndlessNodes extends RuntimeException {
     }
 
     /** Adds where the node computes, and keeps its stacks. */
-    private Sentences withPlace(SessionRecorder recorder, String cause, String fix, String evidence)
-            throws IOException {
+    private Sentences withPlace(SessionRecorder recorder, String cause, String fix) throws IOException {
         if (place.isEmpty()) {
-            return Sentences.withHint(cause, fix, evidence);
+            return Sentences.withHint(cause, fix);
         }
         String whereStacksAre = recorder.keepStacks(node, place.get().stacks);
-        return Sentences.withHint(cause + ". " + place.get().sentences, fix, Sentences.more(evidence, whereStacksAre));
+        return Sentences.withHint(cause + ". " + place.get().sentences, fix, whereStacksAre);
     }
 }

@@ -425,8 +425,8 @@ final class Findings {
                 .exposure(nodes.sockets())
                 .ifPresent(advice -> all.add(advice.withEvidence(Sentences.more(advice.evidence(), call))));
         all.addAll(isolation.refusals(nodes.sockets(), hasFailed, plan.network() == NetworkMode.ISOLATED));
-        if (hasFailed && nodes.forbidsSockets()) {
-            all.add(IsolationWarnings.withoutSockets());
+        if (hasFailed) {
+            nodes.realClockIsolation().afterFailure().ifPresent(all::add);
         }
         return all;
     }

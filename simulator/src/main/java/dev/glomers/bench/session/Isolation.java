@@ -48,7 +48,7 @@ public final class Isolation {
         return new NetworkAccess(namespace, mode == NetworkMode.HOST ? Policy.HOST : Policy.REFUSE);
     }
 
-    /** Whether the test may fall back to the wall clock by itself, where only {@code HOST} lets its nodes have sockets. */
+    /** Whether the test may fall back to the wall clock by itself, where its nodes would share one loopback interface. */
     boolean allowsRealClock(SocketUse sockets) {
         return switch (mode) {
             case HOST -> true;

@@ -1,8 +1,9 @@
 package dev.glomers.bench.session;
 
+import dev.glomers.bench.plan.NetworkMode;
 import dev.glomers.bench.process.tracer.NamespaceSupport;
 import dev.glomers.bench.process.tracer.NetworkAccess.Namespace;
-import dev.glomers.bench.process.tracer.SocketFilter;
+import dev.glomers.bench.process.tracer.RealClockIsolation;
 import dev.glomers.bench.process.tracer.SocketUse;
 import dev.glomers.bench.process.tracer.SocketUse.Endpoint;
 import dev.glomers.bench.process.tracer.SocketUse.Kind;
@@ -22,11 +23,11 @@ public final class IsolationWarnings {
 
     private IsolationWarnings() {}
 
-    /** What the nodes can reach in a test that runs on the real clock although the user has not asked for that. */
-    public static String onRealClock() {
-        return SocketFilter.isAvailable()
-                ? "On the real clock, nodes cannot open sockets, unless you set network: host."
-                : "On the real clock, nodes are not isolated from this machine's network; network: isolated forbids that.";
+    /** Warns if nodes on the real clock lack the isolation that the mode promises. Otherwise it is empty. */
+    public static String onRealClock(NetworkMode mode) {
+        return mode != NetworkMode.HOST && RealClockIsolation.of(mode) == RealClockIsolation.NONE
+                ? "Without the tracer, nodes are not isolated from this machine's network; network: isolated forbids that."
+                : "";
     }
 
     static Sentences onHost(List<Endpoint> reached) {
@@ -54,12 +55,6 @@ public final class IsolationWarnings {
                                 + HOST
                         : "start that program in a node, or mock it. Nodes that use the simulated network reach only"
                                 + " Unix sockets of this machine, and only with " + HOST);
-    }
-
-    static Sentences withoutSockets() {
-        return Sentences.withHint(
-                "The nodes could not open sockets, because this test is isolated and ran on the real clock",
-                "if they need sockets, set " + HOST);
     }
 
     static Sentences failedLookup(String node) {

@@ -20,7 +20,8 @@ import dev.glomers.bench.process.tracer.JvmStarts;
 import dev.glomers.bench.process.tracer.Monitoring;
 import dev.glomers.bench.process.tracer.NetworkAccess;
 import dev.glomers.bench.process.tracer.NodeCpu;
-import dev.glomers.bench.process.tracer.SocketFilter;
+import dev.glomers.bench.process.tracer.RealClockIsolation;
+import dev.glomers.bench.process.tracer.RealClockNetwork;
 import dev.glomers.bench.process.tracer.SocketUse;
 import dev.glomers.bench.process.tracer.TracedDisk;
 import dev.glomers.bench.process.tracer.TracedProgram;
@@ -66,7 +67,7 @@ final class NodeFactory implements AutoCloseable {
     private final Schedule schedule;
     private final Set<Fault> faults;
     private final NetworkAccess access;
-    private List<String> realClockPrefix = List.of();
+    private final RealClockNetwork realClockNetwork;
     private final Hosts hosts;
     private final SocketUse sockets = new SocketUse();
     private final NodeCpu cpu = new NodeCpu();
@@ -86,22 +87,20 @@ final class NodeFactory implements AutoCloseable {
         this.assertions = new Assertions(schedule.behaviours(), schedule::ledger, schedule::injections);
         this.faults = schedule.faults();
         this.access = access;
+        boolean hasRealProcesses = plan.clock() == TestPlan.Clock.REAL && plan.hasProcesses();
+        this.realClockNetwork = new RealClockNetwork(
+                hasRealProcesses ? RealClockIsolation.of(plan.network()) : RealClockIsolation.NONE);
         this.hosts = new Hosts(plan);
         this.jvms = new JvmStarts(plan.settings().environment().hasPlainRuntimes());
     }
 
-    /** Keeps processes on the wall clock from opening sockets, so that they reach nothing outside the test. */
-    void forbidSockets() {
-        realClockPrefix = SocketFilter.prefix();
-    }
-
-    boolean forbidsSockets() {
-        return !realClockPrefix.isEmpty();
+    RealClockIsolation realClockIsolation() {
+        return realClockNetwork.isolation();
     }
 
     /** Fails if the plan names a role that it lacks, or needs the tracer for a node that does not run under it. */
     void checkPlan() throws NodeFailure {
-        if (plan.lacksRequiredIsolation() && !SocketFilter.isAvailable()) {
+        if (plan.lacksRequiredIsolation() && realClockIsolation() == RealClockIsolation.NONE) {
             throw new NodeFailure("", "With network: isolated, a test needs the tracer: run glomers doctor.");
         }
         List<String> roles = plan.nodeRoles().stream().map(Role::name).toList();
@@ -220,7 +219,7 @@ final class NodeFactory implements AutoCloseable {
                     temporary.createWhileUsed(storage).resolveSibling(""), FileTime.from(plan.date()));
         }
         TestNode.Program process = loop instanceof RealTimeEventLoop realTime
-                ? NodeProcess.program(realClockPrefix, command, storage, realTime)
+                ? NodeProcess.program(realClockNetwork.prefix(), command, storage, realTime)
                 : traced(
                         role,
                         command,
@@ -388,6 +387,7 @@ final class NodeFactory implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        realClockNetwork.close();
         temporary.close();
     }
 }

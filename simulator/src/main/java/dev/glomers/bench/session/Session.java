@@ -1,8 +1,6 @@
 package dev.glomers.bench.session;
 
 import dev.glomers.bench.check.MemoryErrors;
-import dev.glomers.bench.plan.NetworkMode;
-import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.process.RealTimeEventLoop;
@@ -11,7 +9,6 @@ import dev.glomers.bench.process.os.OneCore;
 import dev.glomers.bench.process.races.Preemptions;
 import dev.glomers.bench.process.tracer.JvmStarts.ArchiveWanted;
 import dev.glomers.bench.process.tracer.NetworkNeeded;
-import dev.glomers.bench.process.tracer.SocketFilter;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.result.AssertionCoverage;
 import dev.glomers.bench.result.TestResult;
@@ -99,7 +96,7 @@ public final class Session {
     private Session(TestPlan given, Optional<Scenario> scenario, Attempt attempt, List<SessionObserver> observers)
             throws IOException {
         this.givenPlan = given;
-        this.plan = attempt.hasLeftVirtualTime() ? afterLeavingVirtualTime(given) : given;
+        this.plan = attempt.hasLeftVirtualTime() ? given.onRealClock() : given;
         this.attempt = attempt;
         this.setup = new SessionSetup(plan, attempt.isolation());
         for (SessionObserver observer : observers) {
@@ -119,9 +116,6 @@ public final class Session {
         this.workload = plan.workload().create(plan.forWorkload(new Seed(plan.seed()).fork("workload")));
         this.isolation = plan.hasServers() ? setup.isolation.ofServers() : setup.isolation;
         this.nodes = new NodeFactory(plan, loop, schedule, isolation.access());
-        if (isIsolatedOnRealClock()) {
-            nodes.forbidSockets();
-        }
         setup.usedFiles.ifPresent(nodes::listUsedFilesIn);
         this.findings = new Findings(setup, schedule, workload, isolation, nodes, recorder, warnings, recentLogs);
     }
@@ -135,28 +129,10 @@ public final class Session {
         return loop.nowNanos() - schedule.originNanos();
     }
 
-    /** The plan states its isolation, so that a replay keeps it. */
-    private static TestPlan afterLeavingVirtualTime(TestPlan given) {
-        TestPlan real = given.onRealClock();
-        return real.network() == NetworkMode.AUTO ? real.with(TestOption.NETWORK, "isolated") : real;
-    }
-
-    /** With {@code auto}, only a user who prefers the real clock to virtual time gives up isolation. */
-    private boolean isIsolatedOnRealClock() {
-        if (plan.clock() == Clock.VIRTUAL || !plan.hasProcesses()) {
-            return false;
-        }
-        boolean isWanted = switch (plan.network()) {
-            case AUTO -> TracerProgram.ourProblem().isPresent();
-            case ISOLATED -> true;
-            case HOST -> false;
-        };
-        return isWanted && SocketFilter.isAvailable();
-    }
-
     private Next runAttempt() throws IOException, InterruptedException {
         if (plan.clock() == Clock.REAL && TracerProgram.ourProblem().isPresent()) {
-            printOnce("Virtual time is not possible here. " + IsolationWarnings.onRealClock());
+            printOnce(Sentences.more(
+                    "Virtual time is not possible here.", IsolationWarnings.onRealClock(plan.network())));
         }
         try (recorder) {
             Optional<Attempt> again = runOrRetry();
@@ -364,12 +340,7 @@ public final class Session {
             if (mayUseRealClock()) {
                 throw e;
             }
-            throw e.failure(
-                    recorder,
-                    attempt.endless().isEmpty()
-                            && nodes.areTraced()
-                            && !plan.hasServers()
-                            && plan.network() != NetworkMode.ISOLATED);
+            throw e.failure(recorder, attempt.endless().isEmpty() && nodes.areTraced() && !plan.hasServers());
         }
     }
 

@@ -6,6 +6,7 @@ import dev.glomers.bench.jepsen.TracerReport;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.load.LoadMonitor;
+import dev.glomers.bench.process.tracer.RealClockIsolation;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -44,6 +45,11 @@ public interface Engine extends AutoCloseable {
                 .filter(harness -> !isSeeded())
                 .map(Maelstrom::features)
                 .orElseGet(Fault::labels);
+    }
+
+    /** How this engine isolates a harness that does not isolate its nodes itself, and has no container. */
+    default RealClockIsolation isolation(TestPlan plan) {
+        return RealClockIsolation.NONE;
     }
 
     /** Facts about the engine for the archive: {@code image-digest}. */

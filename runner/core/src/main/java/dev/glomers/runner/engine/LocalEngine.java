@@ -2,11 +2,14 @@ package dev.glomers.runner.engine;
 
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.jepsen.TracerReport;
+import dev.glomers.bench.plan.NetworkMode;
+import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.cache.UsedFiles;
 import dev.glomers.bench.process.os.OrphanedProcesses;
 import dev.glomers.bench.process.os.ProcessFamily;
 import dev.glomers.bench.process.program.TerminalVariables;
+import dev.glomers.bench.process.tracer.RealClockIsolation;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -65,6 +68,20 @@ public final class LocalEngine implements Engine {
     @Override
     public Optional<Maelstrom> maelstrom() {
         return Optional.of(maelstrom);
+    }
+
+    /** Maelstrom lacks the option {@code network}, but this engine implements it. */
+    @Override
+    public List<String> features() {
+        return Stream.concat(Engine.super.features().stream(), Stream.of(TestOption.NETWORK.label()))
+                .toList();
+    }
+
+    /** In virtual time in our image, a test needs the conditions of the docker engine, and has the container's network. */
+    @Override
+    public RealClockIsolation isolation(TestPlan plan) {
+        boolean isNeeded = plan.hasProcesses() && !isBench() && !(isTraced() && isInImage());
+        return isNeeded ? RealClockIsolation.of(plan.network()) : RealClockIsolation.NONE;
     }
 
     private String askForFaults() {
@@ -144,8 +161,21 @@ public final class LocalEngine implements Engine {
                 test, nodeLauncher, mountedDirectory(test.plan()).isPresent(), isSeeded());
     }
 
+    /** The archive keeps the option {@code network} for reruns, but Maelstrom would reject it. */
+    private List<String> argvOfHarness(PreparedTest test) {
+        TestOption network = TestOption.NETWORK;
+        return argv(isBench() ? test : test.withPlan(test.plan().with(network, network.defaultValue())));
+    }
+
     @Override
     public HarnessOutcome run(PreparedTest test, Attempt attempt) throws InterruptedException {
+        TestPlan plan = test.plan();
+        boolean needsIsolation = plan.network() == NetworkMode.ISOLATED && plan.hasProcesses() && !isBench();
+        if (needsIsolation && isolation(plan) == RealClockIsolation.NONE) {
+            return new HarnessOutcome.Failed(
+                    "with network: isolated, Maelstrom needs the tracer, and must not run inside our image in virtual"
+                            + " time. Run glomers doctor, or use --engine simulator");
+        }
         HarnessOutcome outcome = runHarness(test, attempt);
         attempt.used().ifPresent(files -> collectUsedFiles(test.plan(), attempt, files));
         return outcome;
@@ -201,7 +231,7 @@ public final class LocalEngine implements Engine {
         }
         List<String> command = new ArrayList<>(tracer);
         command.addAll(command(test, process.environment()));
-        return await(process.command(command), attempt);
+        return await(test, process.command(command), attempt);
     }
 
     /**
@@ -219,9 +249,9 @@ public final class LocalEngine implements Engine {
             List<String> command = new ArrayList<>(tracer);
             command.addAll(List.of("-f", directory.writeHosts(test).toString()));
             command.addAll(ImageConditions.command());
-            command.addAll(argv(test));
+            command.addAll(argvOfHarness(test));
             try {
-                return await(process.command(command), attempt);
+                return await(test, process.command(command), attempt);
             } finally {
                 directory.moveOutputTo(attempt.directory());
             }
@@ -240,9 +270,9 @@ public final class LocalEngine implements Engine {
         return process;
     }
 
-    private static int await(ProcessBuilder process, Attempt attempt)
+    private int await(PreparedTest test, ProcessBuilder process, Attempt attempt)
             throws IOException, InterruptedException, TimeoutException {
-        ProcessFamily family = ProcessFamily.start(process);
+        ProcessFamily family = ProcessFamily.start(isolation(test.plan()).prefix(), process);
         try {
             if (!family.root().waitFor(attempt.limit().toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new TimeoutException();
@@ -266,7 +296,7 @@ public final class LocalEngine implements Engine {
             environment.merge(
                     "JAVA_TOOL_OPTIONS", String.join(" ", TracedJvm.EVERYWHERE), (users, ours) -> users + " " + ours);
         }
-        List<String> argv = argv(test);
+        List<String> argv = argvOfHarness(test);
         if (jar.isEmpty() && !options.isEmpty()) {
             return command(List.of(), onlyForHarness(options, argv, environment));
         }

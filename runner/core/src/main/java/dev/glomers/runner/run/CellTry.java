@@ -7,6 +7,7 @@ import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultTiming;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.load.MachineLoad;
+import dev.glomers.bench.process.tracer.RealClockIsolation;
 import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.support.Enumeration;
 import dev.glomers.bench.workload.Timeouts;
@@ -16,7 +17,9 @@ import dev.glomers.checkers.picture.Operation;
 import dev.glomers.checkers.text.Sentences;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Grade;
+import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.NodeStorage;
 import dev.glomers.runner.archive.Removal;
 import dev.glomers.runner.archive.results.CellResult;
@@ -60,7 +63,8 @@ record CellTry(CellRecord record, GradedTest test, AttemptQuality quality, Strin
         }
         Duration duration = Duration.ofNanos(System.nanoTime() - startNanos);
 
-        CellResult result = readResult(watched, cell, attempt);
+        CellResult result = explainIsolation(
+                readResult(watched, cell, attempt), context.engine().isolation(task.plan()));
         if (!result.status().isVerdict()) {
             checkSpace(directory);
             context.throwIfStopped();
@@ -87,6 +91,17 @@ record CellTry(CellRecord record, GradedTest test, AttemptQuality quality, Strin
         boolean isReplayLikely = CellTask.isRepeatable(cell, context.engine())
                 && (context.options().runsTwice() || outcome.harnessExitCode().orElse(0) != 0);
         return outcome instanceof HarnessOutcome.Failed || isReplayLikely;
+    }
+
+    /** Maelstrom cannot know that the isolation around it may be why a node has crashed, or no operation has succeeded. */
+    private static CellResult explainIsolation(CellResult result, RealClockIsolation isolation) {
+        boolean hasFailed = result.status() == CellStatus.CRASHED
+                || Double.valueOf(0).equals(result.metrics().get(Metric.OK_COUNT.label()));
+        return isolation
+                .afterFailure()
+                .filter(hint -> hasFailed)
+                .map(hint -> result.with(CellWarning.other(hint.text())))
+                .orElse(result);
     }
 
     private static CellResult readResult(WatchedTest watched, Cell cell, Attempt attempt) {

@@ -96,6 +96,8 @@ public final class Preflight {
                             .filter(option -> !option.isOfPatch()
                                     || !CellTask.faults(cell).isEmpty())
                             .filter(option -> !option.isInMaelstrom(value, harness.features))
+                            .filter(option -> option != TestOption.NETWORK
+                                    || !harness.features.get().contains(option.label()))
                             .ifPresent(option -> found.add(new Unsupported(
                                     name, onlyOfMaelstrom(option, harness), fix(option, value, harness)))));
         }

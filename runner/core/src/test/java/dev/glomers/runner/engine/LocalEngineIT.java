@@ -111,11 +111,11 @@ final class LocalEngineIT {
             exit 254
             """);
 
-        assertEquals(List.of("kill", "partition", "pause"), engine.features());
-        assertEquals(List.of("kill", "partition", "pause"), engine.features());
+        assertEquals(List.of("kill", "partition", "pause", "network"), engine.features());
+        assertEquals(List.of("kill", "partition", "pause", "network"), engine.features());
 
         assertEquals("test --nemesis ?\n", Files.readString(folder.resolve("asked")));
-        assertEquals(List.of("partition"), engine("exit 1").features());
+        assertEquals(List.of("partition", "network"), engine("exit 1").features());
     }
 
     @Test

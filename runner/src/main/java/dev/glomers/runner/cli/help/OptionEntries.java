@@ -43,6 +43,9 @@ public final class OptionEntries {
 
     /** Says whether Maelstrom has the option, or which of the option's values it has. */
     public static String onMaelstrom(TestOption option) {
+        if (option == TestOption.NETWORK) {
+            return "only without Docker";
+        }
         List<String> values = List.of(option.defaultValue());
         if (option.domain() instanceof OptionDomain.OneOf choice) {
             values = choice.names();

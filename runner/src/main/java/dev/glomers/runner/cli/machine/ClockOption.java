@@ -75,9 +75,7 @@ public final class ClockOption {
         if (problem.isPresent() && clock == Clock.virtual) {
             throw UserError.ofMachine("--clock virtual: " + problem.get() + "\n    use --clock real, or auto");
         }
-        String loss = engine instanceof EmbeddedEngine
-                ? ". There, nodes can open sockets only with network: host. If the tracer is missing, they are not isolated at all"
-                : "";
+        String loss = engine instanceof EmbeddedEngine ? ". If the tracer is missing, nodes are not isolated" : "";
         return problem.isPresent() ? new Choice(RunClock.REAL, problem.get() + loss) : new Choice(RunClock.VIRTUAL, "");
     }
 

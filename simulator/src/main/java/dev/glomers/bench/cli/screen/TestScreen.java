@@ -4,7 +4,6 @@ import dev.glomers.bench.check.evidence.BasisText;
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.input.BenchHints;
 import dev.glomers.bench.input.PreparedTest;
-import dev.glomers.bench.plan.NetworkMode;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.regression.Regression;
@@ -108,8 +107,8 @@ public final class TestScreen implements TestProgress {
         out.println("bench " + Version.number() + ": " + plan.workload().name() + ", "
                 + Plural.of(plan.nodes().size(), "node") + ", "
                 + plan.clock().name().toLowerCase(Locale.ROOT) + " clock, seed " + plan.seed());
-        if (request.isClockAutomatic() && plan.clock() == Clock.REAL && plan.network() == NetworkMode.AUTO) {
-            out.println(IsolationWarnings.onRealClock());
+        if (request.isClockAutomatic() && plan.clock() == Clock.REAL) {
+            IsolationWarnings.onRealClock(plan.network()).lines().forEach(out::println);
         }
     }
 

@@ -41,6 +41,11 @@ public record ProcessFamily(Process root, String name, boolean isLeader) {
 
     /** Starts a process. Changes the command and the environment of the builder. */
     public static ProcessFamily start(ProcessBuilder builder) throws IOException {
+        return start(List.of(), builder);
+    }
+
+    /** @param prefix a command that executes that of the builder in its own process; may be empty */
+    public static ProcessFamily start(List<String> prefix, ProcessBuilder builder) throws IOException {
         List<String> command = new ArrayList<>(builder.command());
         String program = command.get(0);
         boolean startsInDirectory = program.contains("/") && builder.directory() != null;
@@ -48,6 +53,7 @@ public record ProcessFamily(Process root, String name, boolean isLeader) {
                 startsInDirectory
                         ? builder.directory().toPath().resolve(program).toString()
                         : program);
+        command.addAll(0, prefix);
         Optional<Path> setsid = SETSID.stream().filter(Files::isExecutable).findFirst();
         setsid.ifPresent(path -> command.add(0, path.toString()));
         String name = ProcessOwner.self() + "#" + COUNT.incrementAndGet();

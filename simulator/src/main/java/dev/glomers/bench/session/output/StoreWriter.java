@@ -74,9 +74,7 @@ final class StoreWriter implements SessionObserver, AutoCloseable {
         hasTimeBegun = false;
         fullLogs.clear();
         store.ifPresent(earlier -> TemporaryDirectory.delete(earlier.directory()));
-        request = setup.plan().clock() == given.plan().clock()
-                ? given
-                : given.onRealClock().withPlan(setup.plan());
+        request = setup.plan().clock() == given.plan().clock() ? given : given.onRealClock();
         if (isNewClock) {
             progress.started(request);
         }
