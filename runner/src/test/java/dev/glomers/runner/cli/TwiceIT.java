@@ -195,13 +195,8 @@ final class TwiceIT {
 
     @Test
     void aReplayWithoutAStoredHistorySaysWhatElseAFailureDependsOn() throws IOException {
-        Path node = Files.copy(NODE, directory.resolve("node.sh"));
         Path file = experiment("repeats", "verdict: valid");
-        Files.writeString(
-                file,
-                Files.readString(file)
-                        .replace(NODE.toString(), node.toString())
-                        .replace(counter.toString(), "/dev/null"));
+        Files.writeString(file, Files.readString(file).replace(counter.toString(), "/dev/null"));
         glomers(1, "hunt --seeds 1 --no-shrink " + file);
         Files.writeString(node, Files.readString(node).replace("id=$runs ;;", "id=$request ;;"));
 
@@ -209,7 +204,7 @@ final class TwiceIT {
         String screen = glomers(0, "replay " + hunt).out().replaceAll("\\s+", " ");
 
         assertTrue(screen.contains("Not reproduced: the stored test was invalid"), screen);
-        assertTrue(screen.contains("differ from those of the stored test: node.sh"), screen);
+        assertTrue(screen.contains("differ from those of the stored test: " + node.getFileName()), screen);
     }
 
     @Test
