@@ -49,7 +49,7 @@ final class MachineRules {
                     plan.value(TestOption.SYNC_DELAY),
                     "needs nodes that are processes in virtual time: only these have a simulated disk");
         }
-        if (plan.lacksRequiredIsolation() && RealClockIsolation.of(plan.network()) == RealClockIsolation.NONE) {
+        if (plan.lacksRequiredIsolation() && RealClockIsolation.best() == RealClockIsolation.NONE) {
             throw InvalidTestException.ofFlag(
                     "--network",
                     "isolated",

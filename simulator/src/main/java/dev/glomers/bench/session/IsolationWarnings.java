@@ -25,7 +25,7 @@ public final class IsolationWarnings {
 
     /** Warns if nodes on the real clock lack the isolation that the mode promises. Otherwise it is empty. */
     public static String onRealClock(NetworkMode mode) {
-        return mode != NetworkMode.HOST && RealClockIsolation.of(mode) == RealClockIsolation.NONE
+        return mode != NetworkMode.HOST && RealClockIsolation.best() == RealClockIsolation.NONE
                 ? "Without the tracer, nodes are not isolated from this machine's network; network: isolated forbids that."
                 : "";
     }

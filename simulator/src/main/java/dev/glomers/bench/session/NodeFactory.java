@@ -5,6 +5,7 @@ import dev.glomers.bench.nemesis.FaultReach;
 import dev.glomers.bench.nemesis.FaultScopes;
 import dev.glomers.bench.nemesis.FaultTrait;
 import dev.glomers.bench.plan.Launch;
+import dev.glomers.bench.plan.NetworkMode;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
@@ -87,9 +88,9 @@ final class NodeFactory implements AutoCloseable {
         this.assertions = new Assertions(schedule.behaviours(), schedule::ledger, schedule::injections);
         this.faults = schedule.faults();
         this.access = access;
-        boolean hasRealProcesses = plan.clock() == TestPlan.Clock.REAL && plan.hasProcesses();
-        this.realClockNetwork = new RealClockNetwork(
-                hasRealProcesses ? RealClockIsolation.of(plan.network()) : RealClockIsolation.NONE);
+        boolean isIsolated =
+                plan.clock() == TestPlan.Clock.REAL && plan.hasProcesses() && plan.network() != NetworkMode.HOST;
+        this.realClockNetwork = new RealClockNetwork(isIsolated ? RealClockIsolation.best() : RealClockIsolation.NONE);
         this.hosts = new Hosts(plan);
         this.jvms = new JvmStarts(plan.settings().environment().hasPlainRuntimes());
     }

@@ -81,7 +81,7 @@ public final class LocalEngine implements Engine {
     @Override
     public RealClockIsolation isolation(TestPlan plan) {
         boolean isNeeded = plan.hasProcesses() && !isBench() && !(isTraced() && isInImage());
-        return isNeeded ? RealClockIsolation.of(plan.network()) : RealClockIsolation.NONE;
+        return isNeeded && plan.network() != NetworkMode.HOST ? RealClockIsolation.best() : RealClockIsolation.NONE;
     }
 
     private String askForFaults() {

@@ -1,6 +1,5 @@
 package dev.glomers.bench.process.tracer;
 
-import dev.glomers.bench.plan.NetworkMode;
 import dev.glomers.checkers.text.Sentences;
 import java.util.List;
 import java.util.Optional;
@@ -32,9 +31,9 @@ public enum RealClockIsolation {
                 .orElse(NONE);
     }
 
-    /** The best isolation that this machine allows, unless the mode asks for none. */
-    public static RealClockIsolation of(NetworkMode mode) {
-        return mode == NetworkMode.HOST ? NONE : Tried.BEST;
+    /** The best isolation that this machine allows. The first call tries them. */
+    public static RealClockIsolation best() {
+        return Tried.BEST;
     }
 
     private List<String> flags() {
