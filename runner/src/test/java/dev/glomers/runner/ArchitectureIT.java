@@ -58,7 +58,8 @@ final class ArchitectureIT {
             "process.cache.{StartupCache,UsedFiles}",
             "process.volume.GlomersFiles",
             "process.image.{Image,Images}",
-            "process.tracer.{Handover,LinuxContainer,NamespaceSupport,NodeInputs,TracerFailure,TracerProgram}",
+            "process.tracer.{Handover,LinuxContainer,NamespaceSupport,NodeInputs,RealClockIsolation}",
+            "process.tracer.{TracerFailure,TracerProgram}",
             // Describing a test.
             "plan",
             "input",

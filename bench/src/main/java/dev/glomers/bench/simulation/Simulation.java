@@ -474,7 +474,7 @@ public final class Simulation {
 
     /**
      * Runs the test on the wall clock, for executables on a machine without virtual time. The test then takes as long
-     * as its time limit, its seed does not reproduce it, and its nodes are not isolated from this machine's network.
+     * as its time limit, and its seed does not reproduce it.
      */
     public Simulation realClock() {
         plan = plan.onRealClock();
