@@ -92,7 +92,7 @@ final class OutcomeCasesIT {
             Path file = Archive.cellFolder(run.directory(), cell.id()).resolve("cell.json");
             ObjectNode json = (ObjectNode) ArchiveAsJson.MAPPER.readTree(Files.readString(file));
             assertEquals(cell.status() == CellStatus.UNKNOWN, json.remove("areNodesToBlame") != null);
-            Files.writeString(file, json.toString());
+            Files.writeString(file, json.put("schema", 1).toString());
         }
         assertEquals(run.cells(), onlyRun().cells());
         assertEquals(failed, RunTable.read(run.directory()).count(Outcome.FAILED));

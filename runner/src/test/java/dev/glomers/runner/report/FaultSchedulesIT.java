@@ -67,7 +67,8 @@ final class FaultSchedulesIT {
         assertTrue(read(run, CellPage.href(cell)).contains(">n0, n1, n2, n3, n4</td>"));
 
         Path detail = Archive.cellFolder(run.directory(), cell.id()).resolve("detail.json");
-        Files.writeString(detail, Files.readString(detail).replaceAll("\"nodes\":\\[.*?],", ""));
+        String ofSchema1 = Files.readString(detail).replace("\"schema\":2", "\"schema\":1");
+        Files.writeString(detail, ofSchema1.replaceAll("\"nodes\":\\[.*?],", ""));
         Reports.write(run);
 
         String page = read(run, CellPage.href(cell));

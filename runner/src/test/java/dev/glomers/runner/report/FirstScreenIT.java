@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.checkers.drawing.MarkStyle;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.Schemas;
 import dev.glomers.runner.cli.Printed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -81,7 +82,8 @@ final class FirstScreenIT {
         // An older archive gets the impacts from its stores, and keeps them without the stores.
         for (CellRecord cell : Archive.read(run()).cells()) {
             Path detail = Archive.cellFolder(run(), cell.id()).resolve("detail.json");
-            Files.writeString(detail, Files.readString(detail).replaceFirst("\"impacts\":\\[.*?}],", ""));
+            Files.writeString(
+                    detail, Schemas.asSchema1(Files.readString(detail)).replaceFirst("\"impacts\":\\[.*?}],", ""));
             assertEquals(
                     List.of(), Archive.detail(run(), cell.id()).orElseThrow().impacts());
         }

@@ -296,7 +296,7 @@ public record Archive(Path folder) {
 
     /** Reads a cell.json. */
     public static CellRecord readCell(Path file) {
-        return FormerBlame.addTo(ArchiveJson.read(file, CellRecord.class, FIX), file.resolveSibling("results.edn"));
+        return ArchiveJson.read(file, CellRecord.class, FIX);
     }
 
     /** What a cell's page shows besides its record. Empty if the file is missing or can't be read. */

@@ -3,8 +3,10 @@ package dev.glomers.runner.archive;
 import dev.glomers.bench.support.PrivatePaths;
 import dev.glomers.bench.support.json.JsonTexts;
 import dev.glomers.checkers.text.Secrets;
+import dev.glomers.runner.archive.compat.Schema1;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -12,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
@@ -30,16 +32,15 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The archive's JSON files: objects with sorted keys and a {@code schema}. A record always gives the same bytes. */
 final class ArchiveJson {
-    /** The newest schema that this version reads. */
-    static final int SCHEMA = 1;
+    /** The version of the formats that have changed since their first one. */
+    static final int SCHEMA = 2;
 
     private static final JsonMapper MAPPER = JsonMapper.builder(Input.FACTORY)
             .enable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
             .disable(MapperFeature.SORT_CREATOR_PROPERTIES_FIRST)
             .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
             .enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
-            // Null values are written, too, so a missing field means that the file is damaged.
-            .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+            .annotationIntrospector(new OmittedFields())
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(EnumFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE)
             .build();
@@ -67,14 +68,19 @@ final class ArchiveJson {
     /** Commands are made from these fields and the identifying ones, so a reader gets their absolute paths back. */
     private static final List<String> WITH_EXACT_PATHS = List.of("argv", "resumptions", "signature", "signatures");
 
-    /** For each type of file, what adds the fields that it may lack. */
-    private static final Map<Class<? extends Record>, Consumer<ObjectNode>> DEFAULTS = Map.of(
-            RunManifest.class, RunManifest::addDefaults,
-            CellRecord.class, CellRecord::addDefaults,
-            CellDetail.class, CellDetail::addDefaults,
-            HuntManifest.class, HuntManifest::addDefaults,
-            HuntFailure.class, HuntFailure::addDefaults,
-            InjectionFile.Row.class, InjectionFile.Row::addDefaults);
+    /** Brings the content of a file into the current format. The supplier reads the results.edn beside the file. */
+    private interface Migration {
+        void apply(ObjectNode content, Supplier<Optional<String>> results);
+    }
+
+    /** The formats that have changed. All others still have schema 1. */
+    private static final Map<Class<? extends Record>, Migration> FROM_SCHEMA_1 = Map.of(
+            RunManifest.class, (json, results) -> Schema1.migrateRun(json),
+            CellRecord.class, Schema1::migrateCell,
+            CellDetail.class, (json, results) -> Schema1.migrateDetail(json),
+            HuntManifest.class, (json, results) -> Schema1.migrateHunt(json),
+            HuntFailure.class, (json, results) -> Schema1.migrateFind(json),
+            InjectionFile.Row.class, (json, results) -> Schema1.migrateInjections(json));
 
     private ArchiveJson() {}
 
@@ -117,12 +123,12 @@ final class ArchiveJson {
 
     /** For a record that has only digests of the user's values, and that is compared with others text by text. */
     static void writeUnmasked(Path file, Record content, PrivatePaths paths) {
-        ObjectNode published = PrivateFiles.redact(file, tree(content).put("schema", SCHEMA), paths);
+        ObjectNode published = PrivateFiles.redact(file, versioned(content), paths);
         AtomicFile.write(file, WRITER.writeValueAsString(published) + "\n");
     }
 
     private static ObjectNode publishable(Path file, Record content, PrivatePaths paths) {
-        ObjectNode tree = tree(content).put("schema", SCHEMA);
+        ObjectNode tree = versioned(content);
         convertTexts(tree, (key, text) -> {
             String masked = Secrets.mask(text);
             return WITH_EXACT_PATHS.contains(key) ? masked : paths.shorten(masked);
@@ -132,24 +138,33 @@ final class ArchiveJson {
 
     /** A line of a file that has a record on each. */
     static String line(Record content) {
-        return MAPPER.writeValueAsString(content) + "\n";
+        return MAPPER.writeValueAsString(versioned(content)) + "\n";
     }
 
-    /** Reads such a line. Empty if it is damaged. */
+    /** Reads such a line. Empty if it is damaged, or if a newer release wrote it. */
     static <T extends Record> Optional<T> readLine(String line, Class<T> type) {
         try {
-            if (!(MAPPER.readTree(line) instanceof ObjectNode tree)) {
+            if (!(MAPPER.readTree(line) instanceof ObjectNode tree)
+                    || tree.path("schema").intValue(1) > schemaOf(type)) {
                 return Optional.empty();
             }
-            DEFAULTS.getOrDefault(type, complete -> {}).accept(tree);
-            return Optional.of(MAPPER.treeToValue(tree, type));
+            return Optional.of(toRecord(tree, type, Optional::empty));
         } catch (JacksonException e) {
             return Optional.empty();
         }
     }
 
+    /** The version in which a type is written, which is also the newest that can be read. */
+    static int schemaOf(Class<? extends Record> type) {
+        return FROM_SCHEMA_1.containsKey(type) ? SCHEMA : 1;
+    }
+
+    private static ObjectNode versioned(Record content) {
+        return tree(content).put("schema", schemaOf(content.getClass()));
+    }
+
     static ObjectNode withSchema(Record content) {
-        ObjectNode tree = tree(content).put("schema", SCHEMA);
+        ObjectNode tree = versioned(content);
         convertTexts(tree, (key, text) -> Secrets.mask(text));
         return tree;
     }
@@ -179,10 +194,8 @@ final class ArchiveJson {
                 throw new ArchiveException(
                         file, "has no JSON object, so it is truncated or was overwritten", fix, null);
             }
-            checkSchema(file, content.path("schema"), fix);
-            ObjectNode whole = PrivateFiles.restore(file, content);
-            DEFAULTS.getOrDefault(type, complete -> {}).accept(whole);
-            return MAPPER.treeToValue(whole, type);
+            checkSchema(file, content.path("schema"), schemaOf(type), fix);
+            return toRecord(PrivateFiles.restore(file, content), type, () -> resultsBeside(file));
         } catch (NoSuchFileException e) {
             throw new ArchiveException(file, "is not there", fix, e);
         } catch (IOException e) {
@@ -193,17 +206,36 @@ final class ArchiveJson {
         }
     }
 
+    private static <T extends Record> T toRecord(
+            ObjectNode content, Class<T> type, Supplier<Optional<String>> results) {
+        Migration migration = FROM_SCHEMA_1.get(type);
+        if (migration != null && content.path("schema").intValue(1) == 1) {
+            migration.apply(content, results);
+        }
+        if (type == CellRecord.class) {
+            CellRecord.joinWarnings(content);
+        }
+        return MAPPER.treeToValue(content, type);
+    }
+
+    private static Optional<String> resultsBeside(Path file) {
+        Path results = file.resolveSibling("results.edn");
+        return IfReadable.get(() -> PackedCells.has(results)
+                ? PackedCells.read(results)
+                : new String(Input.bytes(results), StandardCharsets.UTF_8));
+    }
+
     /** A file without a schema has the first one. */
-    private static void checkSchema(Path file, JsonNode schema, String fix) {
+    private static void checkSchema(Path file, JsonNode schema, int newest, String fix) {
         boolean isVersion =
                 schema.isIntegralNumber() && schema.bigIntegerValue().signum() > 0;
         if (!isVersion && !schema.isMissingNode()) {
             String problem = "has the invalid schema version %s: expected a positive integer".formatted(schema);
             throw new ArchiveException(file, problem, fix, null);
         }
-        if (isVersion && schema.bigIntegerValue().compareTo(BigInteger.valueOf(SCHEMA)) > 0) {
+        if (isVersion && schema.bigIntegerValue().compareTo(BigInteger.valueOf(newest)) > 0) {
             String problem =
-                    "has schema version %s, but this Glomers only reads versions up to %s".formatted(schema, SCHEMA);
+                    "has schema version %s, but this Glomers only reads versions up to %s".formatted(schema, newest);
             throw new ArchiveException(file, problem, "Upgrade Glomers to read it", null);
         }
     }

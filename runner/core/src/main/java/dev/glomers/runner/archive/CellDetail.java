@@ -3,8 +3,6 @@ package dev.glomers.runner.archive;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What a cell's page shows beyond {@link CellRecord}: {@code detail.json}, with which the page can be recreated without
@@ -97,17 +95,6 @@ public record CellDetail(
                     throw new IllegalArgumentException(
                             "%s %s has %s times and %s latencies".formatted(f, outcome, at.size(), latencyMs.size()));
                 }
-            }
-        }
-    }
-
-    /** Adds the fields that are optional or that earlier versions did not write. */
-    static void addDefaults(ObjectNode json) {
-        json.putIfAbsent("impacts", json.arrayNode());
-        json.putIfAbsent("services", json.arrayNode());
-        for (JsonNode impact : json.path("impacts")) {
-            if (impact instanceof ObjectNode fields) {
-                fields.putIfAbsent("nodes", json.arrayNode());
             }
         }
     }

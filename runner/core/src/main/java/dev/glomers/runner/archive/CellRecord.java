@@ -39,14 +39,12 @@ import tools.jackson.databind.node.ObjectNode;
  * @param start the run's start for a cell that did not run
  * @param explanation why the cell is not valid, or misses its expectations; else empty
  * @param tries more than 1 if the harness failed before
- * @param basis what a valid verdict rests on; null for other verdicts, if the store does not show it, and in older
- *     archives
- * @param replay null if the test was not run a second time, as in older archives
- * @param maelstromVerdict what Maelstrom's results.edn says; null without that file, on the simulator, and in older
- *     archives
- * @param faultEffects what each fault did; empty in older archives
- * @param areNodesToBlame whether a test is unknown because its nodes did not serve; null for other statuses, and in
- *     older archives that do not show it
+ * @param basis what a valid verdict rests on; null for other verdicts, and if the store does not show it
+ * @param replay null if the test was not run a second time
+ * @param maelstromVerdict what Maelstrom's results.edn says; null without that file, and on the simulator
+ * @param faultEffects what each fault did
+ * @param areNodesToBlame whether a test is unknown because its nodes did not serve; null for other statuses, and if nothing
+ *     shows it
  * @param reusedFrom {@code <experiment>/<run-id>} of the run in which the test took place; null unless its result was reused
  */
 public record CellRecord(
@@ -154,8 +152,7 @@ public record CellRecord(
     private boolean isInconclusive() {
         return (status == CellStatus.UNKNOWN && !Boolean.TRUE.equals(areNodesToBlame))
                 || status == CellStatus.NOT_HANDED_IN
-                || isLost()
-                || EvidenceExpectation.isMissedBy(this);
+                || isLost();
     }
 
     /** Whether the test ran, and has passed or failed. Only such tests count in a pass rate. */
@@ -259,27 +256,13 @@ public record CellRecord(
         }
     }
 
-    /** Adds the fields that are optional or that earlier versions did not write, and its kind to each warning. */
-    static void addDefaults(ObjectNode json) {
-        json.putIfAbsent("tries", json.numberNode(1));
-        json.putIfAbsent("basis", json.nullNode());
-        json.putIfAbsent("areNodesToBlame", json.nullNode());
-        json.putIfAbsent("reusedFrom", json.nullNode());
-        json.putIfAbsent("replay", json.nullNode());
-        json.putIfAbsent("faultEffects", json.arrayNode());
-        json.putIfAbsent("maelstromVerdict", json.nullNode());
-        if (json.path("basis") instanceof ObjectNode basis) {
-            basis.putIfAbsent("preemptions", json.nullNode());
-        }
+    /** Turns the two lists of cell.json, with the texts and the kinds, into one list of warnings. */
+    static void joinWarnings(ObjectNode json) {
         if (json.path("warnings") instanceof ArrayNode texts) {
             ArrayNode warnings = json.putArray("warnings");
             for (int i = 0; i < texts.size(); i++) {
-                String text = texts.path(i).asString();
-                String kind = json.path("warningKinds")
-                        .path(i)
-                        .stringValueOpt()
-                        .orElseGet(() -> CellWarning.Kind.ofEarlier(text).label());
-                warnings.addObject().put("text", text).put("kind", kind);
+                String kind = json.path("warningKinds").path(i).stringValue(CellWarning.Kind.OTHER.label());
+                warnings.addObject().put("text", texts.path(i).asString()).put("kind", kind);
             }
         }
     }

@@ -29,17 +29,6 @@ public record CellWarning(Kind kind, @JsonValue String text) {
             return EnumSet.of(BUSY_NODE, SLOW_START, SECOND_REPLY, ENDLESS_RETRY, STRICTER)
                     .contains(this);
         }
-
-        /** Finds the kind of a warning of an earlier version, which stored only texts. */
-        static Kind ofEarlier(String text) {
-            if (text.contains("the machine was busy with other things")) {
-                return BUSY_MACHINE;
-            }
-            if (text.startsWith("Our checkers come to another verdict")) {
-                return OTHER_VERDICT;
-            }
-            return text.startsWith("Our checkers did not judge this test: ") ? NOT_JUDGED : OTHER;
-        }
     }
 
     public static CellWarning other(String text) {

@@ -13,15 +13,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A way in which a cell fails, with the first test that found it: {@code finds/<cell>,seed=<seed>.json}.
  *
  * @param cell the cell's id, without repeat and seed
  * @param failure the anomaly, as the checkers name it, or the missed limit
- * @param signatures those of the test that no earlier find of the cell has, with the one that was shrunk first. Older
- *     archives have only the failure's name
+ * @param signatures those of the test that no earlier find of the cell has, with the one that was shrunk first. If
+ *     there is none, the failure's name stands for it
  * @param faults the faults of the test, for each signature that a run without faults did not have
  * @param otherExplanations those of the further signatures, as far as they have their own
  * @param argv the harness's arguments, which repeat the test in virtual time
@@ -29,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param known the reason given in {@code known-failures.yaml}; null if the failure is new
  * @param small the shortened test; null if it was not shortened
  * @param again how often it repeated; null in virtual time, unless it did not repeat
- * @param replay what a second run with the same seed has shown; null on the real clock, and in older archives
+ * @param replay what a second run with the same seed has shown; null on the real clock
  */
 public record HuntFailure(
         String cell,
@@ -186,17 +185,5 @@ public record HuntFailure(
     /** Whether the seed should reproduce the failure, and no second run has shown otherwise. */
     public boolean mayReproduce() {
         return isVirtual && !ReplayRecord.hasDiffered(replay);
-    }
-
-    /** Adds the fields that are optional or that earlier versions did not write. */
-    static void addDefaults(ObjectNode json) {
-        json.putIfAbsent("replay", json.nullNode());
-        json.putIfAbsent("signatures", json.arrayNode());
-        json.putIfAbsent("faults", json.objectNode());
-        json.putIfAbsent("otherExplanations", json.objectNode());
-        if (json.path("small") instanceof ObjectNode small) {
-            small.putIfAbsent("others", json.arrayNode());
-            small.putIfAbsent("preemptions", json.nullNode());
-        }
     }
 }

@@ -2,6 +2,7 @@ package dev.glomers.runner.archive;
 
 import dev.glomers.checkers.Observation;
 import dev.glomers.runner.archive.HuntRecord.TestRecord;
+import dev.glomers.runner.archive.compat.HuntRows;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.Closeable;
@@ -43,10 +44,6 @@ final class HuntLog implements Closeable {
             "ending",
             "observations");
 
-    /** The oldest archives have only the columns up to conditions, and later ones those up to cpu-ms, or all but the last one or two. */
-    private static final int OLDEST_COLUMNS = 5;
-
-    private static final int FORMER_COLUMNS = 10;
     private static final int ENDING = COLUMNS.indexOf("ending");
     private static final int OBSERVATIONS = COLUMNS.indexOf("observations");
 
@@ -112,16 +109,9 @@ final class HuntLog implements Closeable {
         try (BufferedReader lines = Files.newBufferedReader(file)) {
             String line = lines.readLine();
             int inHeader = line == null ? 0 : line.split(",", -1).length;
-            int columns = List.of(OLDEST_COLUMNS, FORMER_COLUMNS, ENDING, OBSERVATIONS)
-                            .contains(inHeader)
-                    ? inHeader
-                    : COLUMNS.size();
             while ((line = lines.readLine()) != null) {
-                String[] row = RunTable.fields(line, 0, line.length(), columns);
-                // A resumed hunt adds whole rows to the file of an older one.
-                if (row.length == columns
-                        || row.length == COLUMNS.size()
-                        || row.length == OBSERVATIONS && columns < OBSERVATIONS) {
+                String[] row = HuntRows.current(RunTable.fields(line, 0, line.length(), inHeader), inHeader);
+                if (row.length == COLUMNS.size()) {
                     test(row).ifPresent(tests);
                 }
             }
@@ -133,28 +123,21 @@ final class HuntLog implements Closeable {
     }
 
     private static Optional<TestRecord> test(String[] row) {
-        if (!IntStream.of(1, 2, 7, 8, 9)
-                .allMatch(i -> i >= row.length || NUMBER.matcher(row[i]).matches())) {
+        if (!IntStream.of(1, 2, 7, 8, 9).allMatch(i -> NUMBER.matcher(row[i]).matches())) {
             return Optional.empty();
         }
         long seed = Long.parseLong(row[1]);
         long atMs = Long.parseLong(row[2]);
-        if (row.length == OLDEST_COLUMNS) {
-            return Optional.of(new TestRecord(row[0], seed, atMs, row[3], read(row[4])));
-        }
-        Optional<HuntRecord.Ending> ending = row.length <= ENDING
-                ? Optional.of(HuntRecord.Ending.PLANNED)
-                : Stream.of(HuntRecord.Ending.values())
-                        .filter(each -> each.label().equals(row[ENDING]))
-                        .findFirst();
-        Optional<List<Observation>> observations = observations(row.length > OBSERVATIONS ? row[OBSERVATIONS] : "");
+        Optional<HuntRecord.Ending> ending = Stream.of(HuntRecord.Ending.values())
+                .filter(each -> each.label().equals(row[ENDING]))
+                .findFirst();
+        Optional<List<Observation>> observations = observations(row[OBSERVATIONS]);
         if (ending.isEmpty() || observations.isEmpty()) {
             return Optional.empty();
         }
         boolean lacksEvidence = row[3].isEmpty() && row[6].equals("false");
         HuntEvidence evidence = new HuntEvidence(lacksEvidence ? 1 : 0, Long.parseLong(row[7]), Long.parseLong(row[8]));
-        boolean hasFaults = row.length > FORMER_COLUMNS;
-        List<String> missed = hasFaults && !row[10].isEmpty() ? List.of(row[10].split(" ", -1)) : List.of();
+        List<String> missed = row[10].isEmpty() ? List.of() : List.of(row[10].split(" ", -1));
         return Optional.of(new TestRecord(
                 row[0],
                 seed,
@@ -165,7 +148,7 @@ final class HuntLog implements Closeable {
                 evidence,
                 Long.parseLong(row[9]),
                 missed,
-                hasFaults && row[11].equals("true"),
+                row[11].equals("true"),
                 ending.get(),
                 observations.get()));
     }

@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The settings and the outcome of a hunt: {@code hunt.json}.
@@ -47,8 +46,7 @@ public record HuntManifest(
 
     public HuntManifest {
         Objects.requireNonNull(run);
-        // Releases up to 1.8 also stored the swarm under this name.
-        method = method.equals("aimed") ? "swarm" : method;
+        Objects.requireNonNull(method);
         Objects.requireNonNull(spent);
         Objects.requireNonNull(scope);
         known = List.copyOf(known);
@@ -203,23 +201,6 @@ public record HuntManifest(
             NOT_MET,
             /** The test that failed before passes now. */
             PASSES
-        }
-    }
-
-    /** Adds the fields that are optional or that earlier versions did not write. */
-    static void addDefaults(ObjectNode json) {
-        json.putIfAbsent("isCpuBudget", json.booleanNode(false));
-        json.putIfAbsent("spent", ArchiveJson.tree(TimeSpent.NONE));
-        json.putIfAbsent("warnings", json.objectNode());
-        json.putIfAbsent("scope", ArchiveJson.tree(HuntScope.NONE));
-        json.putIfAbsent("checklist", json.arrayNode());
-        if (json.path("outcome") instanceof ObjectNode outcome) {
-            outcome.putIfAbsent("evidence", ArchiveJson.tree(HuntEvidence.NONE));
-            outcome.putIfAbsent("avoided", json.arrayNode());
-            outcome.putIfAbsent("hasGaps", json.booleanNode(false));
-        }
-        if (json.path("run") instanceof ObjectNode run) {
-            RunManifest.addDefaults(run);
         }
     }
 }

@@ -284,23 +284,6 @@ public record HuntRecord(
             boolean passesWithoutFaults,
             Ending ending,
             List<Observation> observations) {
-        /** A test of an older archive. */
-        public TestRecord(String cell, long seed, long atMs, String failure, SortedMap<String, String> conditions) {
-            this(
-                    cell,
-                    seed,
-                    atMs,
-                    failure,
-                    conditions,
-                    failure,
-                    HuntEvidence.NONE,
-                    0,
-                    List.of(),
-                    false,
-                    Ending.PLANNED,
-                    List.of());
-        }
-
         public static TestRecord cutOff(String cell, long seed, long atMs, List<Observation> observations) {
             return new TestRecord(
                     cell,

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import tools.jackson.databind.node.ObjectNode;
 
 /** {@code strikes.jsonl}, which gets a line when a test of a hunt ends. A resumed hunt learns from it, and reports add it up. */
 public final class InjectionFile {
@@ -34,10 +33,6 @@ public final class InjectionFile {
             faults = Map.copyOf(faults);
             points = List.copyOf(points);
             Objects.requireNonNull(causes);
-        }
-
-        static void addDefaults(ObjectNode json) {
-            json.putIfAbsent("causes", ArchiveJson.tree(CauseEvidence.NONE));
         }
     }
 

@@ -1,12 +1,13 @@
 package dev.glomers.runner.archive;
 
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+import java.util.Objects;
 
 /** The clock on which the tests of a run ran. */
 public enum RunClock implements Labeled {
     VIRTUAL("in virtual time"),
     REAL("on the real clock"),
-    /** Imported tests don't record their clock, and neither do some runs of early versions. */
+    /** The run does not record its clock, as with imported tests. */
     @JsonEnumDefaultValue
     UNKNOWN("");
 
@@ -22,27 +23,7 @@ public enum RunClock implements Labeled {
     }
 
     public static RunClock of(RunManifest run) {
-        RunClock recorded = run.clock();
-        return recorded != null ? recorded : ofEarlierRun(run);
-    }
-
-    /** Earlier versions named the clock only in the text of {@code engineReason}, and the first ones not at all. */
-    private static RunClock ofEarlierRun(RunManifest run) {
-        if (run.engineReason().contains(", " + REAL.phrase)) {
-            return REAL;
-        }
-        if (run.engineReason().contains(", " + VIRTUAL.phrase)) {
-            return VIRTUAL;
-        }
-        if (run.engine().equals(RunManifest.IMPORTED)) {
-            return UNKNOWN;
-        }
-        // Before runs recorded their clock, only our own programs on the embedded engine had virtual time.
-        if (!isOfBench(run)) {
-            return REAL;
-        }
-        boolean hasProcesses = run.provenance().keySet().stream().anyMatch(fact -> fact.startsWith("node "));
-        return run.engine().equals("embedded") && !hasProcesses ? VIRTUAL : UNKNOWN;
+        return Objects.requireNonNullElse(run.clock(), UNKNOWN);
     }
 
     public static boolean isOfBench(RunManifest run) {

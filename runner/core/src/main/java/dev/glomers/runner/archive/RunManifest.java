@@ -27,8 +27,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Where a run's results come from: {@code run.json}.
@@ -38,7 +36,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param source the text of the experiment file
  * @param engine {@link #IMPORTED} if another program ran the cells
  * @param engineReason why this engine was chosen, and the clock: {@code asked for, in virtual time}
- * @param clock the clock of the tests; null if the run does not record it. {@link RunClock#of} also knows older runs
+ * @param clock the clock of the tests; null if it is unknown
  * @param experimentWarnings the warnings about the experiment file, as the terminal showed them
  * @param provenance other facts by name: {@code git-commit}, {@code git-dirty}, {@code image-digest},
  *     {@code node-jar-sha256}, {@code glomers-jar-sha256}, {@code node my-node-sha256}, {@code jdk} (of the nodes),
@@ -298,20 +296,6 @@ public record RunManifest(
         @Override
         public int compareTo(RunId other) {
             return ORDER.compare(this, other);
-        }
-    }
-
-    /** Adds the fields that are optional or that earlier versions did not write. */
-    static void addDefaults(ObjectNode json) {
-        json.putIfAbsent("clock", json.nullNode());
-        json.putIfAbsent("experimentWarnings", json.arrayNode());
-        json.putIfAbsent("shard", json.nullNode());
-        json.putIfAbsent("resumptions", json.arrayNode());
-        for (JsonNode cell : json.path("plan")) {
-            if (cell instanceof ObjectNode planned) {
-                planned.putIfAbsent("records", json.arrayNode());
-                planned.putIfAbsent("report", json.nullNode());
-            }
         }
     }
 }

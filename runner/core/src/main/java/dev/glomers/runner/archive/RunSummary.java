@@ -1,5 +1,6 @@
 package dev.glomers.runner.archive;
 
+import dev.glomers.runner.archive.compat.Schema1;
 import dev.glomers.wire.Json;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The fields of {@link RunManifest} that are quick to read, for tables of thousands of runs. */
 public record RunSummary(
@@ -42,9 +44,14 @@ public record RunSummary(
     /** Does without Jackson's object mapper, which takes longer to start than a command that only lists runs. */
     public static RunSummary read(Path runDir) {
         try {
-            return of(Json.read(ArchiveJson.Input.bytes(runDir.resolve(Archive.MANIFEST))));
+            JsonNode run = Json.read(ArchiveJson.Input.bytes(runDir.resolve(Archive.MANIFEST)));
+            if (run instanceof ObjectNode stored && stored.required("schema").intValue() == 1) {
+                Schema1.migrateRun(stored);
+                stored.put("schema", 2);
+            }
+            return of(run);
         } catch (IOException | JacksonException | IllegalArgumentException | DateTimeException e) {
-            // The full reader also knows older formats, and says what is wrong with a damaged file.
+            // The full reader accepts more, and says what is wrong with a damaged file.
             return of(Archive.manifest(runDir));
         }
     }

@@ -274,7 +274,7 @@ final class ArchiveTest {
         String text = Files.readString(manifest);
         String older = text.replaceAll(",\\s*\"records\" : \\[ ?\\]", "");
         assertFalse(older.equals(text), text);
-        Files.writeString(manifest, older);
+        Files.writeString(manifest, Schemas.asSchema1(older));
 
         assertEquals(writer.manifest(), Archive.read(writer.directory()).manifest());
     }

@@ -78,7 +78,7 @@ final class HuntRecordTest {
     void conditionsComeBackAsTheyWere() {
         HuntWriter writer = started();
         TestRecord test =
-                new TestRecord("a", 7, 3, "", new TreeMap<>(Map.of("nemesis", "kill, \"x\"=&;\n%", "ü", "=1")));
+                SampleHunts.bare("a", 7, 3, "", new TreeMap<>(Map.of("nemesis", "kill, \"x\"=&;\n%", "ü", "=1")));
         writer.add(test);
         writer.release();
         List<TestRecord> tests = new ArrayList<>();

@@ -134,7 +134,7 @@ final class ResumeTest {
         String text = Files.readString(manifest);
         String older = text.replaceAll("\\s*\"resumptions\" : \\[ ?\\],", "");
         assertFalse(older.equals(text), text);
-        Files.writeString(manifest, older);
+        Files.writeString(manifest, Schemas.asSchema1(older));
 
         assertEquals(writer.manifest(), Archive.manifest(writer.directory()));
         assertEquals(List.of(), Schemas.complaints(writer.directory()));

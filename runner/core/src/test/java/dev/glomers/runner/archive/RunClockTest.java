@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.glomers.runner.archive.RunManifest.PlannedCell;
 import dev.glomers.runner.archive.RunManifest.PublishedRecord;
 import dev.glomers.runner.archive.RunManifest.Shard;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -49,19 +51,25 @@ final class RunClockTest {
     }
 
     @Test
-    void aRecordedClockCountsWhateverTheReasonSays() {
+    void aRecordedClockCountsWhateverTheReasonSays() throws IOException {
         Path file = directory.resolve("run.json");
         ArchiveJson.write(
                 file, runOfMaelstrom("asked for, on the real clock", 1).withClock(RunClock.VIRTUAL));
+        Files.writeString(file, Schemas.asSchema1(Files.readString(file)));
 
         assertEquals(RunClock.VIRTUAL, RunClock.of(ArchiveJson.read(file, RunManifest.class, "")));
     }
 
     @Test
-    void anEarlierHuntHasItsClockInItsReason() {
+    void anEarlierHuntHasItsClockInItsReason() throws IOException {
         Path file = directory.resolve("hunt.json");
         ArchiveJson.write(
                 file, HuntManifest.begun(runOfMaelstrom("asked for, in virtual time", 1), HuntManifest.SEEDS, 1, 1));
+        assertEquals(
+                RunClock.UNKNOWN,
+                RunClock.of(ArchiveJson.read(file, HuntManifest.class, "").run()));
+
+        Files.writeString(file, Schemas.asSchema1(Files.readString(file)));
 
         assertEquals(
                 RunClock.VIRTUAL,

@@ -68,6 +68,8 @@ final class RunTableTest {
         Path run = SampleRuns.broadcast(Archive.open(folder));
         RunSummary summary = RunSummary.read(run);
         Path file = run.resolve("run.json");
+        Files.writeString(file, Schemas.asSchema1(Files.readString(file)));
+        assertEquals(summary, RunSummary.read(run));
         Files.writeString(file, Files.readString(file).replace("  \"schema\" : 1,\n", ""));
         assertEquals(summary, RunSummary.read(run));
     }

@@ -47,7 +47,7 @@ public final class SampleHunts {
                 start,
                 null,
                 List.of(),
-                null,
+                like.clock(),
                 List.of());
         return HuntManifest.begun(run, HuntManifest.SEEDS, 100, 60_000);
     }
@@ -65,7 +65,25 @@ public final class SampleHunts {
 
     /** A test without conditions of its own. */
     public static TestRecord test(String cell, long seed, String failure) {
-        return new TestRecord(cell, seed, 100 * seed, failure, Collections.emptySortedMap());
+        return bare(cell, seed, 100 * seed, failure, Collections.emptySortedMap());
+    }
+
+    /** A test without counts and observations, whose signature is the name of its failure. */
+    public static TestRecord bare(
+            String cell, long seed, long atMs, String failure, SortedMap<String, String> conditions) {
+        return new TestRecord(
+                cell,
+                seed,
+                atMs,
+                failure,
+                conditions,
+                failure,
+                HuntEvidence.NONE,
+                0,
+                List.of(),
+                false,
+                HuntRecord.Ending.PLANNED,
+                List.of());
     }
 
     /** A find of the first test that met it. */
@@ -125,7 +143,7 @@ public final class SampleHunts {
                         "latency-dist",
                         List.of("constant", "uniform", "exponential").get(random.nextInt(3)));
                 boolean fails = fault.contains("kill") && interval < 3 && random.nextInt(4) == 0;
-                writer.add(new TestRecord(cell, seed, 20L * seed, fails ? LOST : "", conditions));
+                writer.add(bare(cell, seed, 20L * seed, fails ? LOST : "", conditions));
                 if (fails && found.add(cell)) {
                     writer.write(find(cell, seed, LOST, "3 acknowledged elements were lost: 17, 21, 22."));
                 }

@@ -52,7 +52,7 @@ public final class SampleRuns {
                 SampleCells.START,
                 null,
                 List.of(),
-                null,
+                RunClock.VIRTUAL,
                 List.of());
     }
 

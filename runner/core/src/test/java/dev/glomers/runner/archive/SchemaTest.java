@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.wire.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What is written is what docs/results.md and its schemas say; what was written before is still read. */
 final class SchemaTest {
@@ -79,16 +81,18 @@ final class SchemaTest {
             assertFalse(Schemas.text("run", version).isEmpty());
             assertFalse(Schemas.text("cell", version).isEmpty());
             assertFalse(Schemas.text("detail", version).isEmpty());
-            assertFalse(Schemas.text("baselines", version).isEmpty());
+            assertFalse(Schemas.text("hunt", version).isEmpty());
+            assertFalse(Schemas.text("find", version).isEmpty());
         }
+        assertFalse(Schemas.text("baselines", 1).isEmpty());
     }
 
     @Test
     void aFileWithoutASchemaIsOfTheFirst() throws IOException {
         Path run = runOf(SampleCells.cell("a").with(Map.of("rate", "100")));
         Run written = Archive.read(run);
-        edit(run.resolve("run.json"), "  \"schema\" : 1,\n", "");
-        edit(run.resolve("cells/a/cell.json"), "  \"schema\" : 1,\n", "");
+        edit(run.resolve("run.json"), "  \"schema\" : 2,\n", "");
+        edit(run.resolve("cells/a/cell.json"), "  \"schema\" : 2,\n", "");
 
         assertEquals(written, Archive.read(run));
         assertEquals(List.of(), Schemas.complaints(run));
@@ -105,15 +109,56 @@ final class SchemaTest {
         assertEquals(List.of("Node n0 was muted."), written.cells().get(0).warnings(CellWarning.Kind.OTHER));
 
         edit(run.resolve("cells/a/cell.json"), "\"warningKinds\" :", "\"lost\" :");
+        assertEquals(
+                4,
+                Archive.read(run)
+                        .cells()
+                        .get(0)
+                        .warnings(CellWarning.Kind.OTHER)
+                        .size());
+
+        edit(run.resolve("cells/a/cell.json"), "\"schema\" : 2", "\"schema\" : 1");
         assertEquals(written, Archive.read(run));
+    }
+
+    @Test
+    void onlyAFileOfTheFirstSchemaMayLackAFieldThatWasAddedLater() throws IOException {
+        Path run = runOf(SampleCells.cell("a"));
+        Run written = Archive.read(run);
+        Path file = run.resolve("run.json");
+
+        edit(file, "\"shard\" :", "\"lost\" :");
+        assertThrows(ArchiveException.class, () -> Archive.read(run));
+
+        edit(file, "\"schema\" : 2", "\"schema\" : 1");
+        assertEquals(written, Archive.read(run));
+    }
+
+    @Test
+    void aValidTestOfTheFirstSchemaThatLackedEvidenceIsUndecided() throws IOException {
+        Path run = runOf(SampleCells.cell("a"));
+        Path file = run.resolve("cells/a/cell.json");
+        ObjectNode cell = (ObjectNode) Json.parse(Files.readString(file));
+        cell.put("schema", 1)
+                .put("grade", "missed")
+                .putArray("expectations")
+                .addObject()
+                .put("metric", "evidence")
+                .put("expected", "complete")
+                .put("found", "missing")
+                .put("met", false);
+        Files.writeString(file, cell.toString());
+
+        assertEquals(CellStatus.UNKNOWN, Archive.readCell(file).status());
+        assertEquals(Outcome.UNDECIDED, Archive.readCell(file).outcome());
     }
 
     @Test
     void aFieldThatIsNotKnownYetIsPassedOver() throws IOException {
         Path run = runOf(SampleCells.cell("a"));
         Run written = Archive.read(run);
-        edit(run.resolve("run.json"), "  \"schema\" : 1,\n", "  \"schema\" : 1,\n  \"mood\" : [\"new\"],\n");
-        edit(run.resolve("cells/a/cell.json"), "  \"schema\" : 1,\n", "  \"schema\" : 1,\n  \"mood\" : {},\n");
+        edit(run.resolve("run.json"), "  \"schema\" : 2,\n", "  \"schema\" : 2,\n  \"mood\" : [\"new\"],\n");
+        edit(run.resolve("cells/a/cell.json"), "  \"schema\" : 2,\n", "  \"schema\" : 2,\n  \"mood\" : {},\n");
 
         assertEquals(written, Archive.read(run));
     }
@@ -122,26 +167,26 @@ final class SchemaTest {
     void aNewerRunIsAnErrorThatSaysSo() throws IOException {
         Path run = runOf(SampleCells.cell("a"));
         Path file = run.resolve("run.json");
-        edit(file, "\"schema\" : 1", "\"schema\" : 2");
+        edit(file, "\"schema\" : 2", "\"schema\" : 3");
 
         ArchiveException error = assertThrows(ArchiveException.class, () -> Archive.read(run));
 
         assertEquals(
                 file
-                        + ": has schema version 2, but this Glomers only reads versions up to 1. Upgrade Glomers to read it",
+                        + ": has schema version 3, but this Glomers only reads versions up to 2. Upgrade Glomers to read it",
                 error.getMessage());
     }
 
     @Test
     void aNewerCellIsUnreadableAndSaysSo() throws IOException {
         Path run = runOf(SampleCells.cell("a"), SampleCells.cell("b"));
-        edit(run.resolve("cells/a/cell.json"), "\"schema\" : 1", "\"schema\" : 7");
+        edit(run.resolve("cells/a/cell.json"), "\"schema\" : 2", "\"schema\" : 7");
 
         List<CellRecord> cells = Archive.read(run).cells();
 
         assertEquals(CellStatus.UNREADABLE, cells.get(0).status());
         assertEquals(
-                "cells/a/cell.json has schema version 7, but this Glomers only reads versions up to 1",
+                "cells/a/cell.json has schema version 7, but this Glomers only reads versions up to 2",
                 cells.get(0).explanation());
         assertEquals(CellStatus.VALID, cells.get(1).status());
     }
@@ -150,7 +195,7 @@ final class SchemaTest {
     @ValueSource(strings = {"0", "-1", "1.5", "\"1\"", "null", "{}", "99999999999999999999"})
     void anUnknownSchemaVersionIsReported(String schema) throws IOException {
         Path run = runOf(SampleCells.cell("a"));
-        edit(run.resolve("run.json"), "\"schema\" : 1", "\"schema\" : " + schema);
+        edit(run.resolve("run.json"), "\"schema\" : 2", "\"schema\" : " + schema);
 
         ArchiveException error = assertThrows(ArchiveException.class, () -> Archive.read(run));
 

@@ -49,6 +49,11 @@ public final class Schemas {
         return Files.exists(file) ? complaints(what, file) : List.of();
     }
 
+    /** Marks the text of a file as one of the releases up to 1.8. */
+    public static String asSchema1(String text) {
+        return text.replaceFirst("(\"schema\" ?: ?)2", "$11");
+    }
+
     /** What is wrong with one file. */
     public static List<String> complaints(String what, Path file) throws IOException {
         String content = Files.readString(file);

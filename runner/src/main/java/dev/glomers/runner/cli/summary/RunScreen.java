@@ -15,7 +15,6 @@ import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning;
-import dev.glomers.runner.archive.EvidenceExpectation;
 import dev.glomers.runner.archive.FileToRead;
 import dev.glomers.runner.archive.Gist;
 import dev.glomers.runner.archive.Grade;
@@ -495,9 +494,8 @@ public record RunScreen(Terminal terminal, Run run) {
 
     /** One line on what the valid verdicts of a run rest on. Empty if there are none. */
     public static Optional<String> basis(Run run) {
-        List<CellRecord> valid = run.cells().stream()
-                .filter(cell -> cell.basis() != null && !EvidenceExpectation.isMissedBy(cell))
-                .toList();
+        List<CellRecord> valid =
+                run.cells().stream().filter(cell -> cell.basis() != null).toList();
         if (valid.isEmpty()) {
             return Optional.empty();
         }

@@ -100,7 +100,7 @@ final class HuntReportTest {
                         false,
                         HuntRecord.Ending.PLANNED,
                         List.of()),
-                new HuntRecord.TestRecord("b", 1, 6, "", new TreeMap<>()));
+                SampleHunts.bare("b", 1, 6, "", new TreeMap<>()));
         Path hunt =
                 SampleHunts.write(Archive.open(folder), SampleHunts.manifest(SampleCells.START, null, "a", "b"), tests);
 

@@ -3,7 +3,6 @@ package dev.glomers.runner.report.compare;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
-import dev.glomers.runner.archive.EvidenceExpectation;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.ReplayRecord;
@@ -34,9 +33,6 @@ record CellComparison(CellGroup base, CellGroup other) {
         }
         if (cell.status() == CellStatus.UNKNOWN && cell.showsBrokenNodes()) {
             return cell.status().label() + ", " + StatusMark.DOWN.meaning();
-        }
-        if (EvidenceExpectation.isMissedBy(cell)) {
-            return cell.status().label() + ", inconclusive";
         }
         if (ReplayRecord.isExpectationMissedBy(cell)) {
             return cell.status().label() + ", not reproducible";

@@ -50,7 +50,7 @@ final class RerunCommandsTest {
                 MANIFEST.start(),
                 null,
                 List.of(),
-                null,
+                MANIFEST.clock(),
                 List.of());
     }
 

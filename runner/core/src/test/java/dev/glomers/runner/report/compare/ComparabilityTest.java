@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Run;
+import dev.glomers.runner.archive.RunClock;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.archive.SampleRuns;
@@ -21,10 +22,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ComparabilityTest {
     static final String MAELSTROM = "maelstrom 0.2.4";
     static final String BENCH = "bench 1.1.0";
-    static final String VIRTUAL = "asked for, in virtual time";
-    private static final String REAL = "asked for, on the real clock";
+    static final RunClock VIRTUAL = RunClock.VIRTUAL;
+    private static final RunClock REAL = RunClock.REAL;
 
-    static Run run(String harness, String reason, String nemesis, Map<Metric, Double> figures) {
+    static Run run(String harness, RunClock clock, String nemesis, Map<Metric, Double> figures) {
         SampleCells cell = SampleCells.cell("a").with(Map.of("nemesis", nemesis));
         figures.forEach(cell::with);
         RunManifest sample = SampleRuns.manifest("trial", "Do both engines agree?", List.of(cell.planned()));
@@ -34,7 +35,7 @@ final class ComparabilityTest {
                 sample.question(),
                 sample.source(),
                 harness.equals(BENCH) ? "embedded" : "docker",
-                reason,
+                "asked for",
                 harness,
                 sample.provenance(),
                 sample.seed(),
@@ -44,7 +45,7 @@ final class ComparabilityTest {
                 sample.start(),
                 sample.start(),
                 List.of(),
-                null,
+                clock,
                 List.of());
         return new Run(Path.of("trial"), manifest, List.of(cell.record()));
     }
@@ -125,10 +126,10 @@ final class ComparabilityTest {
     })
     void oneTestWithFaultsShowsNoRegressionEvenWithTheSameSeed(
             boolean isVirtual, Metric metric, double before, double after, Judgement judgement) {
-        String reason = isVirtual ? VIRTUAL : REAL;
+        RunClock clock = isVirtual ? VIRTUAL : REAL;
         ComparisonReport report = compare(
-                run(BENCH, reason, "partition", Map.of(metric, before)),
-                run(BENCH, reason, "partition", Map.of(metric, after)),
+                run(BENCH, clock, "partition", Map.of(metric, before)),
+                run(BENCH, clock, "partition", Map.of(metric, after)),
                 OptionalDouble.empty());
         assertEquals(judgement, report.runs().get(0).findings().toList().get(0).judgement());
         assertFalse(report.as(Format.TEXT).contains("% interval"), "one test has none");
