@@ -125,7 +125,7 @@ final class ArchitectureIT {
             // The names and values of options, faults and workloads.
             "plan.{NetworkMode,OptionDomain,OptionType,StartDate,TestOption,Validity}",
             "nemesis.{Fault,FaultReach,FaultScopes,FaultTiming,FaultTrait,Split}",
-            "nemesis.{avoid.FaultPattern,avoid.FormerPatterns,coverage.InjectionCounts,point.ShortHash}",
+            "nemesis.{avoid.FaultPattern,compat.FormerPatterns,coverage.InjectionCounts,point.ShortHash}",
             "sim.{DiskOptions,EngineRules,FaultModel,Latency}",
             "workload.{CheckScope,Timeouts,Topology,WorkloadOptions,Workloads}",
             // What a test has recorded.
@@ -182,6 +182,34 @@ final class ArchitectureIT {
             "CacheKey.ofInstallation",
             // Only its constructor fills its list.
             "Schema.ANY");
+
+    /** The readers of stored data, which alone may use the packages {@code compat}. */
+    private static final Set<String> READERS = Set.of(
+            // The archive's JSON files, and plays.csv.
+            "ArchiveJson",
+            "RunSummary",
+            "HuntLog",
+            // Plans.
+            "PlanFile",
+            "PlanPaths",
+            "SavedLaunch",
+            "SavedPlan",
+            "StoredServices",
+            "KeptTest",
+            "RegressionExperiment",
+            // Scenarios, recorded flags, and stores without a plan.
+            "SavedTests",
+            "ScenarioDate",
+            "WrittenBy",
+            "TestDraft",
+            "TestFlags",
+            "RecordedArguments",
+            "HarnessLog",
+            // The names of failures and their causes.
+            "FailureNames",
+            "KnownFailures",
+            "TestFailure",
+            "FaultPattern");
 
     /** Asserts that a package, with its subpackages, uses no packages of the runner except these. */
     private static void assertUsesOnly(String name, String... allowed) {
@@ -284,6 +312,29 @@ final class ArchitectureIT {
             }
         }
         return String.join("\n", violations);
+    }
+
+    @Test
+    void onlyTheReadersOfStoredDataUseItsMigrations() {
+        SortedSet<String> users = new TreeSet<>();
+        for (JavaClass type : WITH_BENCH.that(resideOutsideOfPackage("..compat"))) {
+            if (type.getDirectDependenciesFromSelf().stream()
+                    .anyMatch(use -> use.getTargetClass().getPackageName().endsWith(".compat"))) {
+                // A nested class counts as the class around it.
+                users.add(type.getName().replaceAll(".*\\.|\\$.*", ""));
+            }
+        }
+        assertEquals(new TreeSet<>(READERS), users, "Migrate stored data where it is read");
+    }
+
+    @Test
+    void classesForEarlierReleasesAreInAPackageCompat() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("..compat")
+                .should()
+                .haveNameMatching(".*[.$](Former|Legacy)[A-Z]\\w*")
+                .check(WITH_BENCH);
     }
 
     @Test

@@ -148,10 +148,7 @@ final class PlanFile {
                     name + ": a newer release of Glomers wrote this plan. It has schema " + schema.intValue()
                             + ", but this release reads schemas up to " + SavedPlan.SCHEMA + ". Upgrade Glomers.");
         }
-        if (schema.intValue() == 1) {
-            PlanMigration.fromSchema1(plan);
-        }
-        PlanMigration.removeFormerOptions(plan);
+        PlanMigration.migrate(plan);
         return plan;
     }
 

@@ -1,6 +1,7 @@
 package dev.glomers.bench.input;
 
 import dev.glomers.bench.input.SystemFile.Variant;
+import dev.glomers.bench.input.compat.FormerServices;
 import dev.glomers.bench.input.secret.Checksum;
 import dev.glomers.bench.input.secret.HiddenValues;
 import dev.glomers.bench.input.system.SystemDescription;
@@ -177,7 +178,9 @@ final class StoredServices {
         StoredSecrets.convertRole(role, (key, text) -> byReference.getOrDefault(text, text));
 
         List<String> notes = new ArrayList<>();
-        SortedMap<String, String> changes = plan.path(KEY).has(service) ? changesOf(service) : formerChangesOf(role);
+        SortedMap<String, String> changes = plan.path(KEY).has(service)
+                ? changesOf(service)
+                : described(service, FormerServices.changesOf(role, settingsOf(service)));
         List<String> kept = changes.keySet().stream()
                 .filter(key -> KEPT.contains(key) || !plan.path(KEY).has(service))
                 .toList();
@@ -219,20 +222,6 @@ final class StoredServices {
         String ofWholeText = PrivateChecksums.in(current).orElse(current);
         return PrivateChecksums.in(stored).orElse(stored).equals(ofWholeText)
                 || stored.equals(PrivateChecksums.published(current));
-    }
-
-    /** A plan of an earlier release has no checksums, but it has the variables themselves. */
-    private SortedMap<String, String> formerChangesOf(JsonNode role) {
-        SortedMap<String, String> changes = new TreeMap<>();
-        settingsOf(nameOf(role)).forEach((path, value) -> {
-            if (isEntry(path)
-                    && path.get(2).equals("env")
-                    && !value.equals(
-                            role.at("/launch/environment").path(path.get(3)).stringValue(""))) {
-                changes.put("env." + path.get(3), " has changed");
-            }
-        });
-        return described(nameOf(role), changes);
     }
 
     /** Leaves out the keys that the matrix overrides. */

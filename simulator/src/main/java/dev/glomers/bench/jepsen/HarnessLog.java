@@ -1,5 +1,6 @@
 package dev.glomers.bench.jepsen;
 
+import dev.glomers.bench.input.compat.FormerWarnings;
 import dev.glomers.bench.process.os.MachineLimits;
 import dev.glomers.checkers.text.Warning;
 import java.nio.file.Path;
@@ -100,7 +101,7 @@ final class HarnessLog {
         if (entry.logger().isEmpty()) {
             facts.add(Fact.OF_BENCH);
             if (ofEarlierBench.size() < MAX_FACTS) {
-                ofEarlierBench.addAll(FormerWarnings.in(entry));
+                ofEarlierBench.addAll(FormerWarnings.in(entry.thread(), message, entry.paragraph()));
             }
         }
         if (message.startsWith("Error!")

@@ -172,9 +172,7 @@ final class Findings {
         all.addAll(recovery.warnings());
         recovery.outage().ifPresent(gap -> evidence = evidence.with(gap));
         Verdict verdict = withObservations(serverErrors.addTo(check(history)));
-        if (!schedule.isScripted()
-                && !plan.workload().sendsPairs()
-                ) {
+        if (!schedule.isScripted() && !plan.workload().sendsPairs()) {
             UnsentRequests unsent = new UnsentRequests(workload.rule(), history);
             verdict = unsent.addTo(verdict);
             // A hunt leaves requests out on purpose, and its checklist has them all.
@@ -364,8 +362,9 @@ final class Findings {
         if (!result.isValid() || !plan.faultModel().isEarlier()) {
             return result;
         }
-        String doubt = "This test was saved under an earlier fault model, so its pass may not mean that the bug is fixed."
-                + " To confirm the test, run glomers keep on it with a program that has the bug.";
+        String doubt =
+                "This test was saved under an earlier fault model, so its pass may not mean that the bug is fixed."
+                        + " To confirm the test, run glomers keep on it with a program that has the bug.";
         return result.with(List.of(), List.of(new Warning(Warning.Kind.REMARK, "", doubt)));
     }
 

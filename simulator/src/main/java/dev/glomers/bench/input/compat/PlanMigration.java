@@ -37,14 +37,18 @@ public final class PlanMigration {
         });
     }
 
-    /** Releases up to 1.8 stored the option {@code first-boot}, which had no effect. */
-    public static void removeFormerOptions(ObjectNode plan) {
+    /** Migrates a plan of any schema that this release reads. */
+    public static void migrate(ObjectNode plan) {
+        if (plan.path("schema").intValue() == 1) {
+            fromSchema1(plan);
+        }
+        // Releases up to 1.8 stored this option, which had no effect.
         if (plan.path("settings") instanceof ObjectNode settings) {
             settings.remove("first-boot");
         }
     }
 
-    public static void fromSchema1(ObjectNode plan) {
+    private static void fromSchema1(ObjectNode plan) {
         plan.put("schema", 2);
         for (JsonNode role : plan.path("roles")) {
             if (role.path("launch") instanceof ObjectNode launch && launch.has("image")) {

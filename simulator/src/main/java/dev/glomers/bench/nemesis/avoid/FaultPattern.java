@@ -2,6 +2,7 @@ package dev.glomers.bench.nemesis.avoid;
 
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultTrait;
+import dev.glomers.bench.nemesis.compat.FormerPatterns;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;

@@ -10,6 +10,7 @@ import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.FailureName;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.run.Grading;
+import dev.glomers.runner.search.compat.FormerKinds;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;

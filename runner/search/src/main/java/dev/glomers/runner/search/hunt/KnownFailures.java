@@ -20,6 +20,7 @@ import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.KnownFailuresReader.KnownEntry;
 import dev.glomers.runner.run.CellTask;
 import dev.glomers.runner.run.Grading;
+import dev.glomers.runner.search.compat.FormerKinds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package dev.glomers.runner.search.hunt;
 
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.runner.run.Grading;
+import dev.glomers.runner.search.compat.FormerKinds;
 import java.util.Collections;
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package dev.glomers.bench.nemesis.avoid;
+package dev.glomers.bench.nemesis.compat;
 
 import java.util.List;
 import java.util.Map;
@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads the patterns of version 1.5, which wrote them in English. These words must never change. */
-final class FormerPatterns {
+public final class FormerPatterns {
     private static final Pattern PHRASE = Pattern.compile("(\\S+) of (\\S+) (.*)");
     private static final List<Map.Entry<String, String>> KEYS = List.of(
             Map.entry("that may tear ", "tearing:"),
@@ -23,7 +23,7 @@ final class FormerPatterns {
     private FormerPatterns() {}
 
     /** Returns any other text as it is. */
-    static String toKey(String text) {
+    public static String toKey(String text) {
         Matcher parts = PHRASE.matcher(text);
         for (Map.Entry<String, String> words : KEYS) {
             if (parts.matches() && parts.group(3).startsWith(words.getKey())) {

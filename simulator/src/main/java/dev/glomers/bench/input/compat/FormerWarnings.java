@@ -1,4 +1,4 @@
-package dev.glomers.bench.jepsen;
+package dev.glomers.bench.input.compat;
 
 import dev.glomers.checkers.text.Warning;
 import dev.glomers.checkers.text.Warning.Kind;
@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * Finds the warnings in the log of an earlier release, whose stores had no {@code warnings.edn}. This is the only reader
  * of the bench's own sentences.
  */
-final class FormerWarnings {
+public final class FormerWarnings {
     /** @param pattern has the node as its first group */
     private record Sentence(Kind kind, Pattern pattern) {}
 
@@ -27,15 +27,20 @@ final class FormerWarnings {
 
     private FormerWarnings() {}
 
-    static List<Warning> in(LogEntry entry) {
+    /**
+     * The warnings in one entry of the log.
+     *
+     * @param paragraph the message with the lines that follow it
+     */
+    public static List<Warning> in(String thread, String message, String paragraph) {
         List<Warning> warnings = new ArrayList<>();
-        if (entry.thread().equals("clock")) {
-            warnings.add(new Warning(Kind.REAL_CLOCK, "", entry.paragraph()));
+        if (thread.equals("clock")) {
+            warnings.add(new Warning(Kind.REAL_CLOCK, "", paragraph));
         }
         for (Sentence sentence : SENTENCES) {
-            Matcher matcher = sentence.pattern().matcher(entry.message());
+            Matcher matcher = sentence.pattern().matcher(message);
             if (matcher.matches()) {
-                String text = entry.paragraph()
+                String text = paragraph
                         .replaceFirst("^Test crashed! ", "")
                         .replaceFirst("\\s+Before crashing, it wrote to STDOUT:$", "");
                 warnings.add(new Warning(sentence.kind(), Objects.requireNonNullElse(matcher.group(1), ""), text));

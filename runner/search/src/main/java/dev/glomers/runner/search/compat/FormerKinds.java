@@ -1,4 +1,4 @@
-package dev.glomers.runner.search.hunt;
+package dev.glomers.runner.search.compat;
 
 import dev.glomers.bench.result.EvidenceGap;
 import dev.glomers.checkers.AnomalyKind;
@@ -13,7 +13,7 @@ import java.util.List;
  * lists record which stored names each general name stood for. They are complete: a kind that is added later does not
  * belong here, since no such file can mean it.
  */
-final class FormerKinds {
+public final class FormerKinds {
     private static final List<String> WORKLOAD = List.of(
             "repeated",
             "unwanted",
@@ -41,7 +41,7 @@ final class FormerKinds {
     /**
      * Whether an entry with the kind {@code known} is about a failure with the name {@code found}. Either may be old.
      */
-    static boolean matches(String known, String found) {
+    public static boolean matches(String known, String found) {
         String former = storedName(found);
         if (known.equals(found) || known.equals(former) || storedName(known).equals(found)) {
             return true;
@@ -55,7 +55,7 @@ final class FormerKinds {
     }
 
     /** A system that never came back used to have the name, and the signature, of what the checkers made of it. */
-    static boolean namedOutage(String known, String found) {
+    public static boolean namedOutage(String known, String found) {
         return List.of(Checks.STATS, CellStatus.UNKNOWN.label()).contains(known)
                 && found.equals(EvidenceGap.Kind.NO_FINAL_READ.label());
     }

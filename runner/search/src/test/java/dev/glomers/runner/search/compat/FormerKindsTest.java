@@ -1,4 +1,4 @@
-package dev.glomers.runner.search.hunt;
+package dev.glomers.runner.search.compat;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
