@@ -59,6 +59,7 @@
     <testcontainers.version>2.0.5</testcontainers.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <aircompressor.version>2.0.3</aircompressor.version>
+    <jelf.version>0.12.0</jelf.version>
     <jsoup.version>1.24.1</jsoup.version>
     <slf4j.version>2.0.20</slf4j.version>
     <picocli.version>4.7.7</picocli.version>
@@ -296,6 +297,11 @@
         <groupId>io.airlift</groupId>
         <artifactId>aircompressor</artifactId>
         <version>${aircompressor.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.fornwall</groupId>
+        <artifactId>jelf</artifactId>
+        <version>${jelf.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jsoup</groupId>

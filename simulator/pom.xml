@@ -52,6 +52,11 @@
       <artifactId>aircompressor</artifactId>
     </dependency>
     <dependency>
+      <!-- Reads the headers and symbols of Linux programs. -->
+      <groupId>net.fornwall</groupId>
+      <artifactId>jelf</artifactId>
+    </dependency>
+    <dependency>
       <groupId>commons-codec</groupId>
       <artifactId>commons-codec</artifactId>
       <version>1.19.0</version>

@@ -3,17 +3,23 @@ package dev.glomers.bench.process.program;
 import dev.glomers.bench.support.NodeHost;
 import dev.glomers.checkers.text.WordTable;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
+import net.fornwall.jelf.ElfFile;
+import net.fornwall.jelf.ElfSegment;
 
 /** Recognizes by its first bytes a file that is not a program, or is a program for another system or processor. */
 public final class ForeignProgram {
 
     /** Kinds of files, names of machines, and the first lines that scripts need. */
     static final Map<String, String> WORDS = WordTable.read(ForeignProgram.class, "programs.txt");
+
+    /** The size of the file header of a 64-bit Linux program. No program is shorter. */
+    private static final int HEADER_BYTES = 64;
 
     private final String system;
     private final String machine;
@@ -41,7 +47,7 @@ public final class ForeignProgram {
 
     /** The system that a program is for, or a sentence about a file that is no program. Empty if it may be a script. */
     static String kind(byte[] head) {
-        if (head.length < ElfHeader.BYTES) {
+        if (head.length < HEADER_BYTES) {
             return "";
         }
         String magic = HexFormat.of().formatHex(head, 0, 4);
@@ -59,7 +65,12 @@ public final class ForeignProgram {
     Optional<String> problem(byte[] head, String name) {
         String kind = kind(head);
         if (kind.equals(NodeHost.LINUX) && !system.equals(NodeHost.MACOS)) {
-            return problemOfElf(new ElfHeader(head));
+            try {
+                return problemOfElf(head);
+            } catch (RuntimeException e) {
+                // The library throws many kinds of exception if headers are damaged, or point behind these bytes.
+                return Optional.empty();
+            }
         }
         if (kind.isEmpty() || kind.equals(system)) {
             return Optional.empty();
@@ -67,11 +78,12 @@ public final class ForeignProgram {
         return Optional.of(kind.startsWith("it is") ? kind.replace("FILE", name) : builtForOther(kind));
     }
 
-    private Optional<String> problemOfElf(ElfHeader header) {
-        if (header.isObjectFile()) {
+    private Optional<String> problemOfElf(byte[] head) {
+        ElfFile elf = ElfFile.from(head);
+        if (elf.e_type == ElfFile.ET_REL) {
             return Optional.of("it is an object file, not a program: link it");
         }
-        int number = header.machine();
+        int number = Short.toUnsignedInt(elf.e_machine);
         String target = WORDS.getOrDefault("elf " + number, "ELF machine " + number);
         boolean runsHere = target.equals(machine)
                 || (machine.equals("x86-64") && target.startsWith("x86"))
@@ -79,7 +91,15 @@ public final class ForeignProgram {
         if (!runsHere) {
             return Optional.of(builtForOther(target));
         }
-        String loader = header.loader();
+        ElfSegment path = elf.firstSegmentByType(ElfSegment.PT_INTERP);
+        // The library's getInterpreter would read the path as Latin-1. The size includes a zero at the end.
+        String loader = path == null
+                ? ""
+                : new String(
+                        head,
+                        Math.toIntExact(path.p_offset),
+                        Math.toIntExact(path.p_filesz - 1),
+                        StandardCharsets.UTF_8);
         return loader.isEmpty() || Files.exists(Path.of(loader))
                 ? Optional.empty()
                 : Optional.of(

@@ -22,7 +22,7 @@ class ForeignProgramTest {
     /** The header of a program of 64 bits, and behind it one that names its loader. */
     private static byte[] elf(int type, int machine, String loader) {
         ByteBuffer bytes = ByteBuffer.allocate(256).order(ByteOrder.LITTLE_ENDIAN);
-        bytes.put(new byte[] {0x7f, 'E', 'L', 'F', 2, 1});
+        bytes.put(new byte[] {0x7f, 'E', 'L', 'F', 2, 1, 1});
         bytes.putShort(16, (short) type).putShort(18, (short) machine);
         bytes.putLong(32, 64).putShort(54, (short) 56).putShort(56, (short) 1);
         bytes.putInt(64, 3).putLong(64 + 8, 128).putLong(64 + 32, loader.length() + 1);
