@@ -66,6 +66,7 @@
     <jline.version>4.6.0</jline.version>
     <fressian.version>0.6.8</fressian.version>
     <httpcore5.version>5.4.4</httpcore5.version>
+    <httpclient5.version>5.6.4</httpclient5.version>
     <scram.version>3.2</scram.version>
     <jspecify.version>1.0.1</jspecify.version>
     <jte.version>3.2.5</jte.version>
@@ -329,6 +330,11 @@
         <version>${httpcore5.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.apache.httpcomponents.client5</groupId>
+        <artifactId>httpclient5</artifactId>
+        <version>${httpclient5.version}</version>
+      </dependency>
+      <dependency>
         <groupId>com.ongres.scram</groupId>
         <artifactId>scram-client</artifactId>
         <version>${scram.version}</version>
@@ -574,6 +580,14 @@
                       <exclude>META-INF/versions/*/module-info.class</exclude>
                       <exclude>**/package-info.class</exclude>
                     </excludes>
+                  </filter>
+                  <filter>
+                    <!-- Only the cookies are used. The rest has a megabyte, and a list of domains under another licence. -->
+                    <artifact>org.apache.httpcomponents.client5:httpclient5</artifact>
+                    <includes>
+                      <include>org/apache/hc/client5/**/cookie/**</include>
+                      <include>META-INF/NOTICE</include>
+                    </includes>
                   </filter>
                 </filters>
                 <transformers>

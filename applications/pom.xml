@@ -28,6 +28,21 @@
       <artifactId>httpcore5</artifactId>
     </dependency>
     <dependency>
+      <!-- Reads the dates of cookies as a browser does. That needs neither HTTP/2 nor a log. -->
+      <groupId>org.apache.httpcomponents.client5</groupId>
+      <artifactId>httpclient5</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>org.apache.httpcomponents.core5</groupId>
+          <artifactId>httpcore5-h2</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.slf4j</groupId>
+          <artifactId>slf4j-api</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <!-- Logs in to PostgreSQL, as it does for the JDBC driver. -->
       <groupId>com.ongres.scram</groupId>
       <artifactId>scram-client</artifactId>

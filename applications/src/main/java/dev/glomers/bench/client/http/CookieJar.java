@@ -2,8 +2,6 @@ package dev.glomers.bench.client.http;
 
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,9 +9,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.hc.client5.http.cookie.MalformedCookieException;
+import org.apache.hc.client5.http.impl.cookie.BasicClientCookie;
+import org.apache.hc.client5.http.impl.cookie.LaxExpiresHandler;
 
 /**
  * The cookies of one client, which expire in virtual time. {@code Domain} and {@code Secure} are ignored, because the
@@ -25,10 +24,6 @@ public final class CookieJar {
     private static final long NANOS_PER_SECOND = 1_000_000_000;
     /** Longer than any test, and short enough for nanoseconds in a {@code long}. */
     private static final long MAX_AGE_SECONDS = 1_000_000_000;
-
-    private static final List<String> MONTHS =
-            List.of("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec");
-    private static final Pattern TIME = Pattern.compile("(\\d\\d?):(\\d\\d?):(\\d\\d?)");
 
     /** By name and path, in the order of creation. */
     private final Map<List<String>, Cookie> cookies = new LinkedHashMap<>();
@@ -134,36 +129,13 @@ public final class CookieJar {
      * separators.
      */
     static OptionalLong parseDate(String text) {
-        Matcher time = null;
-        int day = -1;
-        int month = -1;
-        int year = -1;
-        for (String token : text.toLowerCase(Locale.ROOT).split("[^a-z0-9:]+", -1)) {
-            Matcher asTime = TIME.matcher(token);
-            if (time == null && asTime.lookingAt()) {
-                time = asTime;
-            } else if (day < 0 && token.matches("[0-9]{1,2}")) {
-                day = Integer.parseInt(token);
-            } else if (month < 0 && token.length() >= 3 && MONTHS.contains(token.substring(0, 3))) {
-                month = MONTHS.indexOf(token.substring(0, 3)) + 1;
-            } else if (year < 0 && token.matches("[0-9]{2,4}")) {
-                year = Integer.parseInt(token);
-            }
-        }
-        if (time == null || year < 0) {
-            return OptionalLong.empty();
-        }
+        BasicClientCookie cookie = new BasicClientCookie("date", "");
         try {
-            return OptionalLong.of(LocalDateTime.of(
-                            year < 70 ? year + 2000 : year < 100 ? year + 1900 : year,
-                            month,
-                            day,
-                            Integer.parseInt(time.group(1)),
-                            Integer.parseInt(time.group(2)),
-                            Integer.parseInt(time.group(3)))
-                    .toEpochSecond(ZoneOffset.UTC));
-        } catch (DateTimeException e) {
+            LaxExpiresHandler.INSTANCE.parse(cookie, text);
+        } catch (MalformedCookieException | DateTimeException e) {
             return OptionalLong.empty();
         }
+        Instant date = cookie.getExpiryInstant();
+        return date == null ? OptionalLong.empty() : OptionalLong.of(date.getEpochSecond());
     }
 }

@@ -33,6 +33,9 @@ class CookieJarTest {
                 "a=1; Expires=Tue, 14 Nov 2023 22:13:30 GMT | /auth | 10 | ''",
                 "a=1; expires=Thu, 01-Jan-70 00:00:01 GMT | /auth | 0 | ''",
                 "a=1; Max-Age=10; Expires=Thu, 01 Jan 1970 00:00:00 GMT | /auth | 9 | a=1",
+                "a=1; Expires=Sun Nov  6 08:49:37 1994 | /auth | 0 | ''",
+                "a=1; Expires=Tue, 31 Feb 2023 22:13:30 GMT | /auth | 9 | a=1",
+                "a=1; Expires= | /auth | 9 | a=1",
                 "a=1; Expires=never | /auth | 9 | a=1"
             })
     void aCookieIsSentToItsPathUntilItExpires(String cookie, String path, long seconds, String sent) {
