@@ -84,14 +84,16 @@ public record HttpMessage(String start, Map<String, String> headers, String body
 
     /** The message as it is sent, with a character for each byte. */
     String bytes() {
-        String content = new String(body.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+        String content = inUtf8(body);
         boolean isResponse = Character.isDigit(start.charAt(0));
         StringBuilder text = new StringBuilder(isResponse ? "HTTP/1.1 " + start : start + " HTTP/1.1").append("\r\n");
         headers.forEach((name, value) -> {
             if (!name.equals(CONTENT_LENGTH)) {
                 // A line break in the value of a variable must not begin another header.
                 String line = (name + ": " + value).replace('\r', ' ').replace('\n', ' ');
-                text.append(line).append("\r\n");
+                // Headers are in Latin-1, so that a value from a response goes back unchanged. It lacks most letters.
+                boolean fits = StandardCharsets.ISO_8859_1.newEncoder().canEncode(line);
+                text.append(fits ? line : inUtf8(line)).append("\r\n");
             }
         });
         // POST, PUT and PATCH state a length even if they have no content.
@@ -99,5 +101,9 @@ public record HttpMessage(String start, Map<String, String> headers, String body
             text.append(CONTENT_LENGTH).append(": ").append(content.length()).append("\r\n");
         }
         return text.append("\r\n").append(content).toString();
+    }
+
+    private static String inUtf8(String text) {
+        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 }
