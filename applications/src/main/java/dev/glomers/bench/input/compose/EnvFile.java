@@ -36,7 +36,7 @@ final class EnvFile {
     private int lineStart;
 
     private EnvFile(String text, Problems problems, Variables variables) {
-        this.text = text.replace("\r\n", "\n");
+        this.text = text.replaceAll("\r\n?", "\n");
         this.problems = problems;
         this.variables = variables;
     }
