@@ -32,7 +32,8 @@ final class RevisionIT {
 
     private String runWithoutChanges(int exitCode, String script) throws IOException, InterruptedException {
         SortedMap<String, String> before = project.files();
-        before.remove("results/index.html");
+        // Each run updates the archive's two indexes.
+        before.keySet().removeIf(name -> name.equals("results/index.html") || name.startsWith("results/.known/"));
         String said = project.start(script).expect(exitCode);
         assertEquals(List.of(), project.changesSince(before), said);
         return said.replaceAll("\\s+", " ");
