@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /** Starts {@code glomers} from this checkout, or from the one that the property {@code glomers.checkout-under-test} names. */
 final class Glomers {
-    private static final Path LAUNCHER = Path.of(System.getProperty("glomers.checkout-under-test", ".."), "glomers")
+    static final Path LAUNCHER = Path.of(System.getProperty("glomers.checkout-under-test", ".."), "glomers")
             .toAbsolutePath()
             .normalize();
     private static final Duration PATIENCE = Duration.ofMinutes(10);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.needs.Need;
+import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.combinations.Glomers.Answer;
 import dev.glomers.runner.combinations.SecretTrial.Subject;
 import java.io.IOException;
@@ -75,11 +76,33 @@ final class SecretCombinationsIT {
         SecretTrial trial = new SecretTrial(directory, List.of("--no-shrink"));
         // Without a repository, the project reaches up to the directory that it shares with the new home.
         trial.workspace().shell("rmdir .git && mkdir -p ../users/" + Plant.USER_NAME.value() + "/library");
-        trial.workspace().export("HOME", trial.workspace().outside("users/" + Plant.USER_NAME.value()).toString());
-        trial.write("node.py", Files.readString(trial.project().resolve("node.py")).replace("for line", "os.listdir(sys.argv[3])\nfor line"));
+        trial.workspace()
+                .export(
+                        "HOME",
+                        trial.workspace()
+                                .outside("users/" + Plant.USER_NAME.value())
+                                .toString());
+        trial.write(
+                "node.py",
+                Files.readString(trial.project().resolve("node.py"))
+                        .replace("for line", "os.listdir(sys.argv[3])\nfor line"));
 
         trial.start(Subject.NODE_OF_EXPERIMENT);
 
+        assertEquals(List.of(), trial.leaks());
+    }
+
+    @Test
+    void aReportThatIsWrittenFromElsewhereDoesNotShowTheWayToTheProject() throws Exception {
+        SecretTrial trial = new SecretTrial(directory, List.of("--no-shrink"));
+        trial.start(Subject.NODE_OF_EXPERIMENT);
+        Path run = trial.project().resolve(onlyRunOf(trial, "echo"));
+        Files.delete(run.resolve("cells/echo/cell.html"));
+
+        trial.workspace()
+                .shell("cd / && " + ShellWords.join(List.of(Glomers.LAUNCHER.toString(), "report", run.toString())));
+
+        assertTrue(Files.readString(run.resolve("cells/echo/cell.html")).contains("glomers replay results/echo/"));
         assertEquals(List.of(), trial.leaks());
     }
 

@@ -6,7 +6,10 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,11 +34,16 @@ public final class PrivatePaths {
     /** How HTML, JSON, a URL and a shell write a character that is special to them. */
     private static final String ESCAPE = "&#?\\w{2,8};|\\\\u\\p{XDigit}{4}|(?:%\\p{XDigit}{2}){1,4}|'\\\\''";
 
-    private static final PrivatePaths HERE = around(Path.of("").toAbsolutePath(), home());
+    private static final PrivatePaths OF_PROCESS = around(Path.of("").toAbsolutePath(), home());
     private static final RunScope.Key<Map<Path, PrivatePaths>> BY_PROJECT = RunScope.map();
+
+    private static final RunScope.Key<AtomicReference<PrivatePaths>> HERE =
+            new RunScope.Key<>(() -> new AtomicReference<>(OF_PROCESS));
 
     /** A private directory, and what stands in its place. */
     private record Directory(String path, String replacement) {}
+
+    private final Path project;
 
     /** The deepest comes first. */
     private final List<Directory> directories;
@@ -43,7 +51,8 @@ public final class PrivatePaths {
     /** It has a group for each of the directories. */
     private final Pattern pattern;
 
-    private PrivatePaths(List<Directory> directories) {
+    private PrivatePaths(Path project, List<Directory> directories) {
+        this.project = project;
         this.directories = directories;
         String groups = directories.stream()
                 .map(directory -> "(" + spellingsOf(directory.path()) + ")")
@@ -51,9 +60,22 @@ public final class PrivatePaths {
         this.pattern = Pattern.compile("(?=/)" + START + "(?:" + groups + ")" + END);
     }
 
-    /** Makes paths relative to the working directory of this process, in which the commands of reports start. */
+    /** Makes paths relative to the directory in which printed commands start. By default, it is that of this process. */
     public static PrivatePaths here() {
-        return HERE;
+        return Objects.requireNonNull(HERE.current().get());
+    }
+
+    /** Makes a text for a reader in this project: {@link #here} returns this object meanwhile. */
+    public <T> T asHere(Supplier<T> work) {
+        return RunScope.call(() -> {
+            HERE.current().set(this);
+            return work.get();
+        });
+    }
+
+    /** The absolute directory to which paths become relative. */
+    public Path project() {
+        return project;
     }
 
     /** @param project an absolute path */
@@ -76,11 +98,13 @@ public final class PrivatePaths {
         if (realPathOf(entered).equals(project)) {
             replacements.putIfAbsent(entered, ".");
         }
-        return new PrivatePaths(replacements.entrySet().stream()
-                .filter(entry -> isPrivate(entry.getKey()))
-                .sorted(Comparator.comparingInt(entry -> -entry.getKey().getNameCount()))
-                .map(entry -> new Directory(entry.getKey().toString(), entry.getValue()))
-                .toList());
+        return new PrivatePaths(
+                project,
+                replacements.entrySet().stream()
+                        .filter(entry -> isPrivate(entry.getKey()))
+                        .sorted(Comparator.comparingInt(entry -> -entry.getKey().getNameCount()))
+                        .map(entry -> new Directory(entry.getKey().toString(), entry.getValue()))
+                        .toList());
     }
 
     /** The user's home directory. Empty if its path says nothing about the user, as with /root. */
@@ -91,7 +115,8 @@ public final class PrivatePaths {
 
     /** Whether the relative path from a directory to a file would spell out the name of the home directory. */
     public static boolean entersHome(Path directory, Path file) {
-        return home().filter(home -> file.startsWith(home) && !directory.startsWith(home)).isPresent();
+        return home().filter(home -> file.startsWith(home) && !directory.startsWith(home))
+                .isPresent();
     }
 
     private static boolean isPrivate(Path directory) {

@@ -142,6 +142,17 @@ public record RunManifest(
         return folder().map(PrivatePaths::around).orElseGet(PrivatePaths::here);
     }
 
+    /**
+     * The paths for the pages of this run, in this directory. If that is in the project, their commands start there, wherever
+     * the pages are written. The way from another directory to the project would tell where the project is.
+     */
+    public PrivatePaths pathsOfPages(Path directory) {
+        return folder().filter(directory.toAbsolutePath().normalize()::startsWith)
+                        .isPresent()
+                ? privatePaths()
+                : PrivatePaths.here();
+    }
+
     /** The {@link #source} for a page. */
     public String publishedSource() {
         return PrivateChecksums.published(source);

@@ -3,6 +3,7 @@ package dev.glomers.runner.report;
 import static java.util.stream.Collectors.joining;
 
 import dev.glomers.bench.process.program.Launchers;
+import dev.glomers.bench.support.PrivatePaths;
 import dev.glomers.bench.support.store.LogTail;
 import dev.glomers.bench.support.store.Store;
 import dev.glomers.checkers.text.Listing;
@@ -63,11 +64,13 @@ public record CellPage(
     static void write(Variation variation, List<CellRecord> cells) {
         Path shared = CellDirectory.create(variation.run().directory().resolve(SHARED));
         Assets.shared().forEach((name, text) -> AtomicFile.write(shared.resolve(name), text));
+        PrivatePaths paths =
+                variation.run().manifest().pathsOfPages(variation.run().directory());
         // In parallel, since there may be a thousand pages, and they don't depend on each other.
         IntStream.range(0, cells.size()).parallel().forEach(index -> {
             Path directory = Archive.cellFolder(
                     variation.run().directory(), cells.get(index).id());
-            AtomicFile.write(directory.resolve(FILE), render(variation, cells, index));
+            AtomicFile.write(directory.resolve(FILE), paths.asHere(() -> render(variation, cells, index)));
         });
     }
 
@@ -204,7 +207,7 @@ public record CellPage(
         }
         String name = run.manifest().experiment() + "/" + run.manifest().runId();
         Path archive = run.directory().toAbsolutePath().resolve("../..").normalize();
-        String results = Launchers.argument(Path.of("").toAbsolutePath(), archive);
+        String results = Launchers.argument(TestHints.here(), archive);
         return TestHints.glomers(List.of("clean", "--unpack", name, cell.id(), "--results", results));
     }
 }

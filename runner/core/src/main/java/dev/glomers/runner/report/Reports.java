@@ -1,5 +1,6 @@
 package dev.glomers.runner.report;
 
+import dev.glomers.bench.support.PrivatePaths;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.AtomicFile;
 import dev.glomers.runner.archive.CellGroup;
@@ -46,6 +47,14 @@ public final class Reports {
 
     /** The same for a run whose comparison the command line may have chosen. */
     public static Path write(Variation variation) {
+        return pathsOf(variation.run()).asHere(() -> writeAll(variation));
+    }
+
+    private static PrivatePaths pathsOf(Run run) {
+        return run.manifest().pathsOfPages(run.directory());
+    }
+
+    private static Path writeAll(Variation variation) {
         Run run = variation.run();
         if (!PackedCells.areIn(run.directory())) {
             CellPage.write(variation, new CellAddresses(run, true).cellsWithPages());
@@ -104,7 +113,10 @@ public final class Reports {
     /** Writes Markdown for a comment on a pull request. */
     public static void writeSummary(Variation variation, Path file) {
         OutputFile.write(
-                file, Markdown.render("summary.jte", Page.of(variation, new CellAddresses(variation.run(), false))));
+                file,
+                pathsOf(variation.run())
+                        .asHere(() -> Markdown.render(
+                                "summary.jte", Page.of(variation, new CellAddresses(variation.run(), false)))));
     }
 
     /** Writes the files of these pictures, and deletes those of an earlier report that are no longer needed. */

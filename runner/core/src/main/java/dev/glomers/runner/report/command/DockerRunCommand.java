@@ -110,7 +110,7 @@ record DockerRunCommand(
         if (source.toString().contains(":")) {
             return "--mount " + inShell("type=bind,\"source=" + source + "\",\"target=" + target + "\",readonly");
         }
-        Path here = Path.of("").toAbsolutePath();
+        Path here = TestHints.here();
         if (!inputs.isInContainer() && source.startsWith(here)) {
             return "-v \"$PWD\"" + inShell("/" + here.relativize(source) + ":" + target + ":ro");
         }

@@ -46,7 +46,7 @@ record RunInvocation(RunManifest manifest, Path directory) {
 
     /** Leads to the directory in which the run was started, if the report is written in another one. */
     String enter() {
-        Path here = Path.of("").toAbsolutePath();
+        Path here = TestHints.here();
         return folder().filter(start -> !start.equals(here))
                 .map(start -> "cd " + PrivatePaths.here().inShell(Launchers.argument(here, start)) + " && ")
                 .orElse("");

@@ -1,6 +1,7 @@
 package dev.glomers.runner.report.command;
 
 import dev.glomers.bench.process.program.Launchers;
+import dev.glomers.bench.support.PrivatePaths;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,9 +18,13 @@ public final class TestHints {
     public static final String ON_PLAIN_MAELSTROM = "On the plain Maelstrom, on the real clock: ";
 
     private static final String NAME = "glomers";
-    private static final Path HERE = Path.of("").toAbsolutePath();
 
     private TestHints() {}
+
+    /** The directory in which the commands start. */
+    public static Path here() {
+        return PrivatePaths.here().project();
+    }
 
     /** The shell command that replays a scenario or a stored test. */
     public static String replay(Path path) {
@@ -33,20 +38,20 @@ public final class TestHints {
 
     /** Says where the commands of a page work. */
     public static String whereToRun() {
-        return "Run the commands in the directory " + Objects.requireNonNullElse(HERE.getFileName(), HERE)
+        return "Run the commands in the directory " + Objects.requireNonNullElse(here().getFileName(), here())
                 + ", or in your copy of it, with these results at the same path.";
     }
 
     /** Adapts a command to the shell that has started Glomers, whose PATH may have no {@code glomers}, or another one. */
     public static String forThisShell(String command) {
         String launcher =
-                Launchers.isOnPath() ? NAME : Launchers.shell(List.of(Launchers.seenFrom(HERE, Launchers.GLOMERS)));
+                Launchers.isOnPath() ? NAME : Launchers.shell(List.of(Launchers.seenFrom(here(), Launchers.GLOMERS)));
         return command.replaceFirst("^(\\./)?" + NAME + "(?= )", Matcher.quoteReplacement(launcher));
     }
 
     /** The shell command that takes this path as its argument. */
     static String command(String name, Path path, List<String> flags) {
-        List<String> words = new ArrayList<>(List.of(name, Launchers.argument(HERE, path)));
+        List<String> words = new ArrayList<>(List.of(name, Launchers.argument(here(), path)));
         words.addAll(flags);
         return glomers(words);
     }
@@ -61,7 +66,7 @@ public final class TestHints {
      * @param directory where the command starts; by default, here
      */
     static String glomers(Optional<Path> directory, List<String> arguments) {
-        String launcher = Launchers.seenFrom(directory.orElse(HERE), Launchers.GLOMERS);
+        String launcher = Launchers.seenFrom(directory.orElse(here()), Launchers.GLOMERS);
         return (Path.of(launcher).isAbsolute() ? NAME : launcher) + " " + Launchers.shell(arguments);
     }
 }

@@ -1,5 +1,6 @@
 package dev.glomers.runner.report.hunt;
 
+import dev.glomers.bench.support.PrivatePaths;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.AtomicFile;
 import dev.glomers.runner.archive.BehaviourCurve;
@@ -41,6 +42,14 @@ public record HuntReport(
 
     /** Writes them into the hunt's directory, with what changed since the previous hunt in the archive. */
     public static Path write(HuntRecord hunt, Archive archive) {
+        return pathsOf(hunt).asHere(() -> writeFiles(hunt, archive));
+    }
+
+    private static PrivatePaths pathsOf(HuntRecord hunt) {
+        return hunt.manifest().run().pathsOfPages(hunt.directory());
+    }
+
+    private static Path writeFiles(HuntRecord hunt, Archive archive) {
         HuntReport report = of(hunt, HuntNews.of(hunt, archive));
         AtomicFile.write(hunt.directory().resolve("report.md"), Markdown.render("hunt.jte", report));
         Path file = hunt.directory().resolve("report.html");
@@ -50,7 +59,7 @@ public record HuntReport(
 
     /** Markdown without pictures and links, for a comment on a pull request. */
     public static String summary(HuntRecord hunt) {
-        return Markdown.render("huntSummary.jte", of(hunt, null));
+        return pathsOf(hunt).asHere(() -> Markdown.render("huntSummary.jte", of(hunt, null)));
     }
 
     public List<HuntCaveat> caveats(int maxNamed) {

@@ -1,7 +1,7 @@
 package dev.glomers.runner.run.identity;
 
-import dev.glomers.bench.support.PrivatePaths;
 import dev.glomers.bench.input.ProjectRoot;
+import dev.glomers.bench.support.PrivatePaths;
 import dev.glomers.bench.support.WorkingDirectory;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.NodeSetup;
