@@ -39,7 +39,7 @@ class ClustersIT {
     void etcdIsLinearizableAndATestOfItRepeats(@TempDir Path directory) throws IOException {
         needs(Need.NAMESPACES, Need.program("etcd"));
         // So many faults may leave no majority, so only the warm-up is sure to have ops that succeed.
-        String options = "-w lin-kv --concurrency 4n --rate 30 --time-limit 15 --seed 4"
+        String options = "-w lin-kv --concurrency 4n --rate 30 --time-limit 15 --seed 3"
                 + " --nemesis partition,kill,pause,reset --nemesis-interval 3 --nemesis-warmup 3";
         BenchRun first = run(
                 Files.createDirectory(directory.resolve("1")),
