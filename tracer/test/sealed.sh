@@ -35,7 +35,7 @@ expect 'a copy of a directory has its links, times and holes' 'old 1234 10737418
   "$(node c1 "cat $user/data/latest; stat -c %Y $user/data/log; stat -c %s $user/data/sparse; echo c1 >>$user/data/log")"
 expect 'another node gets its own copy, which it can delete' 'old gone' "$(node c2 "cat $user/data/log; rm -r $user && echo gone")"
 expect 'a copy survives a restart, and the original stays as it was' 'old c1 old' "$(node c1 "cat $user/data/log") $(cat "$user/data/log")"
-expect 'the copy is small, and closed to other users' '700 small' "$(stat -c %a c1) $( (($(du -sk c1 | cut -f 1) < 10000)) && echo small)"
+expect 'the copy is small, and closed to other users' '700 small' "$(stat -c %a c1) $( (($(du -sk "c1$user" | cut -f 1) < 10000)) && echo small)"
 append='echo "$(uname -n)" >>"$1/log"; cat "$1/log"'
 echo old >"$shm/log"
 for named in "$user/data" "../${user##*/}/data" "$shm"; do
