@@ -22,6 +22,9 @@ public final class ProjectRoot {
      * @param directory an absolute path without symbolic links
      */
     public static List<Path> chainFrom(Path directory) {
+        if (directory.getNameCount() == 0) {
+            return List.of(directory);
+        }
         List<Path> chain = new ArrayList<>();
         for (Path each = directory; each != null && each.getNameCount() > 0; each = each.getParent()) {
             // A directory such as /app is a project if the user works in it, or keeps a repository there.

@@ -62,6 +62,11 @@ final class SavedPathsTest {
     }
 
     @Test
+    void aFileInTheRootDirectoryNamesOtherFilesByTheirAbsolutePaths() {
+        assertEquals("/usr/bin/python3", new PathWriter(Path.of("/lost.txt")).path(Path.of("/usr/bin/python3")));
+    }
+
+    @Test
     void linksToTheProjectOrTheFileDoNotChangeThePaths() throws IOException {
         Path alias = Files.createSymbolicLink(elsewhere.resolve("alias"), project);
         Path latest = Files.createSymbolicLink(project.resolve("latest"), project.resolve("tests/failures"));
