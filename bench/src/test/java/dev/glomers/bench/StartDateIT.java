@@ -89,7 +89,8 @@ class StartDateIT {
         assertEquals("2028-02-29", log(TEST + " --date 2028-02-29"));
         assertEquals("2028-02-29", log("test --plan store/latest"));
         Path plan = directory.resolve("store/latest/plan.json");
-        Files.writeString(plan, Files.readString(plan).replaceAll("\"(date|fault-model)\": *\"[^\"]*\",", ""));
+        String ofSchema2 = Files.readString(plan).replace("\"schema\": 3", "\"schema\": 2");
+        Files.writeString(plan, ofSchema2.replaceAll("\"(date|fault-model)\": *\"[^\"]*\",", ""));
         assertEquals("2023-11-14", log("test --plan store/latest"));
     }
 

@@ -90,6 +90,7 @@ final class ArchitectureIT {
             "offline",
             "check.{MemoryErrors,StoredHistory,StoredSpacetime}",
             "check.evidence.{BasisText,TestChecks,VerdictBasis}",
+            "explain.compat",
             "explain.{ActiveFaults,Cost,Explanation,FailedOps,ProvingOps,ShownText,Signature}",
             "nemesis.{FaultEffect,FaultEffects,FaultHits,TestedFaults}",
             "picture.SpacetimeScript",
@@ -141,6 +142,7 @@ final class ArchitectureIT {
             // Its result, or why it has none.
             "result",
             "explain",
+            "explain.compat",
             "session.Status",
             "check.evidence.{BasisText,TestChecks,VerdictBasis}",
             "check.MemoryErrors",
@@ -189,19 +191,23 @@ final class ArchitectureIT {
             "ArchiveJson",
             "RunSummary",
             "HuntLog",
+            "HuntRecord",
+            // What older runs lack, or call otherwise.
+            "RunIdentity",
+            "RunComparison",
+            "ReportCommand",
+            "CleanCommand",
+            "Cost",
             // Plans.
             "PlanFile",
             "PlanPaths",
             "SavedLaunch",
-            "SavedPlan",
             "StoredServices",
             "KeptTest",
             "RegressionExperiment",
             // Scenarios, recorded flags, and stores without a plan.
             "SavedTests",
-            "ScenarioDate",
-            "WrittenBy",
-            "TestDraft",
+            "ScenarioFormat",
             "TestFlags",
             "RecordedArguments",
             "HarnessLog",
@@ -209,6 +215,10 @@ final class ArchitectureIT {
             "FailureNames",
             "KnownFailures",
             "TestFailure",
+            "KnownFailuresReader",
+            "Signature",
+            "HuntFailure",
+            "Trial",
             "FaultPattern");
 
     /** Asserts that a package, with its subpackages, uses no packages of the runner except these. */

@@ -198,8 +198,8 @@ final class SavedTestsTest {
             delimiter = '|',
             quoteCharacter = '\'',
             value = {
-                "\"schema\": 2 | \"schema\": 3, \"future\": 1 | schema 3",
-                "\"schema\": 2, | '' | \"schema\"",
+                "\"schema\": 3 | \"schema\": 4, \"future\": 1 | schema 4",
+                "\"schema\": 3, | '' | \"schema\"",
                 "\"roles\": [ | \"roles\": [[ | damaged",
                 "\"seed\": 7 | \"sead\": 7 | sead:",
                 "\"port\": 6379 | \"port\": \"6379\" | roles[0].readiness.port:",
@@ -258,7 +258,7 @@ final class SavedTestsTest {
         save();
         Path file = store.resolve("plan.json");
         String protocol = "\"schema\": 1, \"protocol\": {\"type\": \"http\", \"port\": 81, \"keepAlive\": true}";
-        Files.writeString(file, Files.readString(file).replace("\"schema\": 2", protocol));
+        Files.writeString(file, Files.readString(file).replace("\"schema\": 3", protocol));
         assertTrue(SavedTests.load(store, root).notes().toString().contains("write port: 81"));
     }
 

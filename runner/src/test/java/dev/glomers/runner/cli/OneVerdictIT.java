@@ -50,7 +50,7 @@ import tools.jackson.databind.JsonNode;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class OneVerdictIT {
     private static final Path PLAN_SCHEMA =
-            Path.of("../simulator/src/main/resources/dev/glomers/bench/input/plan-2.schema.json");
+            Path.of("../simulator/src/main/resources/dev/glomers/bench/input/plan-3.schema.json");
     private static final Pattern NEXT = Pattern.compile("(?m)^Next: (\\S*glomers .*)$");
     private static final Pattern ALTERNATIVE = Pattern.compile("(?:With the same path,|, and) `glomers (\\w+)`");
     private static final Pattern HEADLINE = Pattern.compile("(?m)^[✓✗?] (\\w+)");

@@ -1,5 +1,6 @@
 package dev.glomers.bench.explain;
 
+import dev.glomers.bench.explain.compat.FormerCosts;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import java.util.Locale;
@@ -28,15 +29,16 @@ public record Cost(Subject subject, String text, long transitMillis) {
         return Edn.map("subject", keyword(subject), "text", text, "transit-ms", transitMillis);
     }
 
-    /** Earlier releases stored only the text. */
+    /** Reads what {@link #toEdn} has written. A damaged subject or time gives a cost that may explain any limit. */
     public static Cost ofEdn(@Nullable Object stored) {
+        Object cost = FormerCosts.current(stored);
+        String text = String.valueOf(Edn.at(cost, "text"));
         for (Subject subject : Subject.values()) {
-            if (keyword(subject).equals(Edn.at(stored, "subject"))
-                    && Edn.at(stored, "transit-ms") instanceof Long millis) {
-                return new Cost(subject, String.valueOf(Edn.at(stored, "text")), millis);
+            if (keyword(subject).equals(Edn.at(cost, "subject")) && Edn.at(cost, "transit-ms") instanceof Long millis) {
+                return new Cost(subject, text, millis);
             }
         }
-        return new Cost(Subject.ANY, String.valueOf(stored));
+        return new Cost(Subject.ANY, text);
     }
 
     private static Keyword keyword(Subject subject) {

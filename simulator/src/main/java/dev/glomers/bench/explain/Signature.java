@@ -1,5 +1,6 @@
 package dev.glomers.bench.explain;
 
+import dev.glomers.bench.explain.compat.FormerSignatures;
 import dev.glomers.bench.process.nodelog.ConstantText;
 import dev.glomers.bench.process.nodelog.CrashOrigin;
 import dev.glomers.bench.sim.NodeNames;
@@ -50,7 +51,6 @@ public record Signature(String kind, String subject, String place) {
         return oneLine(Cut.at(withoutSecrets(text), MAX_PLACE_LENGTH));
     }
 
-    /** The signatures in files of earlier releases can also have secrets. */
     private static String withoutSecrets(String text) {
         return Secrets.maskWith("#", text);
     }
@@ -80,7 +80,6 @@ public record Signature(String kind, String subject, String place) {
 
     /**
      * The signature of all errors in this place, whatever their messages say, or of all races of this pair, whatever differs.
-     * Files of earlier releases have this form.
      */
     public Signature withoutMessage() {
         if (OF_PAIRS.contains(kind)) {
@@ -92,16 +91,10 @@ public record Signature(String kind, String subject, String place) {
                 onBothSides(place, CrashOrigin.FOLLOWING, error -> error.split(ConstantText.SAYING, 2)[0]));
     }
 
-    /** The signature that earlier releases gave to all crashes with the same last words. */
-    public Signature withoutOrigin() {
-        return new Signature(kind, subject, place.split(CrashOrigin.FOLLOWING, 2)[0]);
-    }
-
     /** The texts that name this signature: its own, and the less exact ones. */
     private Stream<String> names() {
-        return Stream.of(
-                        this, withoutMessage(), withoutOrigin(), withoutOrigin().withoutMessage())
-                .map(Signature::toString);
+        return Stream.of(toString(), withoutMessage().toString())
+                .flatMap(name -> Stream.of(name, FormerSignatures.withoutOrigin(name)));
     }
 
     /** Whether a user's pattern matches one of the {@link #names}. In a pattern, * stands for anything. */

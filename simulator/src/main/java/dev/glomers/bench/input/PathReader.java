@@ -158,7 +158,7 @@ final class PathReader {
         }
         List<Path> candidates = new ArrayList<>();
         if (origin.isEmpty()) {
-            // Scenarios of earlier releases have paths that are relative to the working directory.
+            // A file that does not say where it was written was most likely written here, by Glomers or by its user.
             candidates.add(above(workingDirectory.get(), levelsUp));
         }
         candidates.addAll(ProjectRoot.chainFrom(directory));

@@ -10,7 +10,6 @@ import dev.glomers.bench.support.json.JsonMistake;
 import dev.glomers.bench.support.json.RecordReader;
 import dev.glomers.bench.support.json.Redaction;
 import dev.glomers.bench.workload.Servers;
-import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.checkers.text.Secrets;
 import dev.glomers.wire.Json;
 import java.nio.file.InvalidPathException;
@@ -110,18 +109,7 @@ final class PlanFile {
 
     /** Parses a plan file, and completes it from its raw file, if that is there. */
     static ObjectNode load(String name, Path file) {
-        ObjectNode plan = parse(name, SavedStores.text(name, file));
-        Optional<Path> raw = StoreFile.find(rawFileOf(file));
-        try {
-            return raw.isPresent()
-                            && Json.parse(SavedStores.text(raw.get().toString(), raw.get()))
-                                    instanceof ObjectNode originals
-                    ? new Redaction(plan, originals).restored()
-                    : plan;
-        } catch (IllegalArgumentException e) {
-            // The plan is enough for a replay.
-            return plan;
-        }
+        return Redaction.restore(parse(name, SavedStores.text(name, file)), rawFileOf(file));
     }
 
     /** Parses the JSON of a plan, and brings it into the current format. */

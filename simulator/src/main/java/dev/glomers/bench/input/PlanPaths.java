@@ -54,15 +54,8 @@ final class PlanPaths {
             paths.expect(WorkloadFiles.file(source).stream().toList());
         }
         convert(plan, path -> currentFile(paths.path(path)).toString(), paths::text);
-        if (!plan.has("writtenBy") && !plan.path("workload").has("directory")) {
-            Optional<Path> source = WorkloadFiles.file(
-                            plan.at("/workload/source").stringValue(""))
-                    .map(Path::of);
-            replace(
-                    plan.path("workload"),
-                    "definition",
-                    text -> PlanMigration.withJarsAsWritten(text, source, paths::text));
-        }
+        Optional<String> workload = WorkloadFiles.file(plan.at("/workload/source").stringValue(""));
+        PlanMigration.restoreJars(plan, workload.map(Path::of), paths::text);
     }
 
     /** A directory that has moved stays as it is, because the launch that runs in it needs more changes. */

@@ -1,6 +1,5 @@
 package dev.glomers.bench.input;
 
-import dev.glomers.bench.input.compat.FormerModels;
 import dev.glomers.bench.plan.DatedInputs;
 import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.PlanBuilder;
@@ -58,7 +57,7 @@ public record SavedPlan(
         Map<String, Map<String, String>> services,
         Map<String, Fingerprint> fingerprints) {
     /** The version of the format. It changes whenever an earlier release would misread a new file. */
-    public static final int SCHEMA = 2;
+    public static final int SCHEMA = 3;
 
     private static final int MAX_CLIENTS = 999_999;
 
@@ -184,12 +183,6 @@ public record SavedPlan(
         }
         concurrency.ifPresent(plan::concurrency);
         TestPlan built = JsonMistake.at("roles", plan.nodeIds(ids).options(values)::build);
-        if (built.usesDate()) {
-            built = built.with(FormerModels.impliedBy(values, true));
-        }
-        if (!values.containsKey(TestOption.FAULT_MODEL)) {
-            built = FormerModels.unstated(built);
-        }
         if (StartDate.AUTO.equals(values.get(TestOption.DATE))) {
             built = DatedInputs.chooseDate(built);
         }

@@ -1,9 +1,7 @@
 package dev.glomers.bench.input;
 
 import dev.glomers.bench.input.compat.FlagMigration;
-import dev.glomers.bench.input.compat.FormerModels;
 import dev.glomers.bench.input.compat.LegacyStore;
-import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.scenario.ScenarioException;
 import dev.glomers.checkers.history.StoreFile;
@@ -57,11 +55,8 @@ public final class SavedTests {
      */
     public static PreparedTest fromRecord(
             List<String> argv, String harness, Path workingDirectory, TestDraft overrides) {
-        PreparedTest test = TestFlags.parse(FlagMigration.current(argv.subList(1, argv.size()), workingDirectory))
-                .read(workingDirectory, FormerModels.savesNoDate(harness) ? overrides.forSavedTest() : overrides);
-        boolean isStated =
-                argv.contains("--" + TestOption.FAULT_MODEL.label()) || overrides.has(TestOption.FAULT_MODEL);
-        return isStated ? test : test.withPlan(FormerModels.unstated(test.plan()));
+        return TestFlags.parse(FlagMigration.ofRecord(argv.subList(1, argv.size()), harness, workingDirectory))
+                .read(workingDirectory, overrides);
     }
 
     private static PreparedTest ofPlan(Path file, Path workingDirectory, TestDraft overrides) {
@@ -95,33 +90,30 @@ public final class SavedTests {
         } catch (IllegalArgumentException e) {
             throw new InvalidTestException(String.valueOf(e.getMessage()));
         }
-        PreparedTest test = TestFlags.parse(FlagMigration.current(flags, workingDirectory))
-                .read(workingDirectory, overrides.forSavedTest());
-        return overrides.has(TestOption.FAULT_MODEL) ? test : test.withPlan(FormerModels.unstated(test.plan()));
+        return TestFlags.parse(FlagMigration.ofStore(flags, workingDirectory)).read(workingDirectory, overrides);
     }
 
     static PreparedTest ofScenario(Path file, Path workingDirectory, TestDraft overrides) {
         Scenario scenario = ScenarioFile.read(file.toString(), workingDirectory);
         Path whole = workingDirectory.resolve(file);
+        String text = ScenarioFile.textOf(scenario, workingDirectory);
+        ScenarioFormat.check(scenario.name(), text);
         Optional<PreparedTest> planned = ScenarioFile.plannedTest(scenario, whole, workingDirectory);
         if (planned.isPresent()) {
             return overrides.applyTo(planned.get(), workingDirectory);
         }
         ScenarioFile.Flags flags = ScenarioFile.flags(scenario, whole, workingDirectory);
+        List<String> words = ScenarioFormat.currentFlags(flags.words(), scenario.name(), text, workingDirectory);
         TestDraft draft;
         try {
-            draft = TestFlags.parse(FlagMigration.current(flags.words(), workingDirectory))
-                    .draft(workingDirectory);
+            draft = TestFlags.parse(words).draft(workingDirectory);
         } catch (InvalidTestException e) {
             throw new InvalidTestException(file + ", in the line \"test\": " + e.getMessage());
         }
         scenario.seed().ifPresent(draft::seed);
-        String text = ScenarioFile.textOf(scenario, workingDirectory);
-        TestDraft merged = draft.overrideWith(WrittenBy.isSaved(scenario, text) ? overrides.forSavedTest() : overrides);
-        PreparedTest test =
-                merged.describe(workingDirectory).withScenario(scenario).withNotes(flags.notes());
-        return WrittenBy.isGenerated(text) && !merged.has(TestOption.FAULT_MODEL)
-                ? test.withPlan(FormerModels.unstated(test.plan()))
-                : test;
+        return draft.overrideWith(overrides)
+                .describe(workingDirectory)
+                .withScenario(scenario)
+                .withNotes(flags.notes());
     }
 }

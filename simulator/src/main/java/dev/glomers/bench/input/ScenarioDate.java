@@ -1,6 +1,6 @@
 package dev.glomers.bench.input;
 
-import dev.glomers.bench.input.compat.FormerModels;
+import java.nio.file.Path;
 import dev.glomers.bench.plan.DatedInputs;
 import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.StartDate;
@@ -28,13 +28,7 @@ public final class ScenarioDate {
                 options.put(option, value);
             }
         }
-        String text = scenario.plan().isPresent() ? "" : ScenarioFile.textOf(scenario);
-        if (plan.usesDate()) {
-            options.putAll(FormerModels.impliedBy(options, WrittenBy.isSaved(scenario, text)));
-        }
-        TestPlan pinned = WrittenBy.isGenerated(text) && !options.containsKey(TestOption.FAULT_MODEL)
-                ? FormerModels.unstated(plan.with(options))
-                : plan.with(options);
+        TestPlan pinned = plan.with(options);
         return StartDate.AUTO.equals(options.get(TestOption.DATE)) ? DatedInputs.chooseDate(pinned) : pinned;
     }
 
@@ -46,7 +40,10 @@ public final class ScenarioDate {
                     .asString("");
         }
         List<String> flags =
-                scenario.flags().stream().takeWhile(word -> !word.equals("--")).toList();
+                ScenarioFormat.currentFlags(scenario.flags(), scenario.name(), ScenarioFile.textOf(scenario), Path.of(""))
+                        .stream()
+                        .takeWhile(word -> !word.equals("--"))
+                        .toList();
         int value = flags.lastIndexOf("--" + label) + 1;
         return value > 0 && value < flags.size() ? flags.get(value) : "";
     }

@@ -90,7 +90,8 @@ public final class ScenarioFile {
     public static void write(Path file, TestPlan plan, Scenario scenario, Optional<UnshrunkTest> unshrunk)
             throws IOException {
         String text = text(file, plan, scenario) + "\n"
-                + unshrunk.map(test -> test.line() + "\n").orElse("") + WrittenBy.line() + "\n";
+                + unshrunk.map(test -> test.line() + "\n").orElse("") + ScenarioFormat.line() + "\n"
+                + WrittenBy.line() + "\n";
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
             // A link or a device, such as /dev/stdout, must stay what it is.
             Files.writeString(file, text);

@@ -41,7 +41,9 @@ public final class StoredPlan {
             String unshrunk = UnshrunkTest.of(test.plan(), test.scenario())
                     .map(whole -> whole.line() + "\n")
                     .orElse("");
-            Files.writeString(store.resolve(SCENARIO), scenario.text() + unshrunk + WrittenBy.line() + "\n");
+            Files.writeString(
+                    store.resolve(SCENARIO),
+                    scenario.text() + unshrunk + ScenarioFormat.line() + "\n" + WrittenBy.line() + "\n");
         }
         SavedPlan saved = SavedPlan.forStore(test.plan(), test.scenario().map(copied -> SCENARIO));
         ObjectNode json = RecordWriter.write(saved);

@@ -217,11 +217,14 @@ final class StoredServices {
         return described(service, changes);
     }
 
-    /** A stored checksum without a private part is that of the whole text, whether or not this has hidden values. */
+    /** A published plan has only the checksum of what results show. */
     private static boolean mayBeUnchanged(String stored, String current) {
-        String ofWholeText = PrivateChecksums.in(current).orElse(current);
-        return PrivateChecksums.in(stored).orElse(stored).equals(ofWholeText)
-                || stored.equals(PrivateChecksums.published(current));
+        return ofWholeText(stored).equals(ofWholeText(current)) || stored.equals(PrivateChecksums.published(current));
+    }
+
+    /** Which values are hidden depends on the secrets that are known, so an unchanged key can gain or lose its private part. */
+    private static String ofWholeText(String checksums) {
+        return PrivateChecksums.in(checksums).orElse(checksums);
     }
 
     /** Leaves out the keys that the matrix overrides. */

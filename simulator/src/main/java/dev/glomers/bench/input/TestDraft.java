@@ -1,6 +1,5 @@
 package dev.glomers.bench.input;
 
-import dev.glomers.bench.input.compat.FormerModels;
 import dev.glomers.bench.input.lookup.WorkloadLoader.UnusableWorkloadException;
 import dev.glomers.bench.plan.DatedInputs;
 import dev.glomers.bench.plan.Launch;
@@ -48,10 +47,6 @@ public final class TestDraft {
     private @Nullable Long seed;
     private @Nullable SeedChoice defaultSeed;
     private @Nullable String clock;
-    private boolean isSaved;
-
-    /** What the settings of an earlier release implied before others replaced them. */
-    private Map<TestOption, String> implied = Map.of();
 
     /** Sets a workload's name, a YAML file, or a class in a jar. Null leaves the choice open, here and below. */
     public TestDraft workload(@Nullable String nameOrFile) {
@@ -112,13 +107,6 @@ public final class TestDraft {
         return this;
     }
 
-    /** Returns these settings for the flags of a saved test, which keeps the date of its release. */
-    public TestDraft forSavedTest() {
-        TestDraft copy = new TestDraft().overrideWith(this);
-        copy.isSaved = true;
-        return copy;
-    }
-
     /** Replaces these settings with those that the others have. Another node does not inherit these arguments. */
     TestDraft overrideWith(TestDraft others) {
         if (others.node != null || !others.arguments.isEmpty()) {
@@ -133,18 +121,12 @@ public final class TestDraft {
         seed = others.seed != null ? others.seed : seed;
         defaultSeed = others.defaultSeed != null ? others.defaultSeed : defaultSeed;
         clock = others.clock != null ? others.clock : clock;
-        isSaved |= others.isSaved;
-        implied = FormerModels.impliedBy(values, isSaved);
         return values(others.values);
     }
 
     /** Whether these settings replace the programs of a saved test. */
     boolean namesNode() {
         return node != null;
-    }
-
-    boolean has(TestOption option) {
-        return values.containsKey(option);
     }
 
     private boolean namesNodeIds() {
@@ -177,14 +159,7 @@ public final class TestDraft {
         String concurrency = values.getOrDefault(TestOption.CONCURRENCY, TestOption.CONCURRENCY.defaultValue());
         PreparedTest test = finish(system.withSeed(chooseSeed(system.nodes().size())), concurrency, values, AUTO_CLOCK)
                 .withNotes(notes);
-        Map<TestOption, String> unstated = new EnumMap<>(TestOption.class);
-        if (test.plan().usesDate()) {
-            unstated.putAll(implied);
-            unstated.keySet().removeAll(values.keySet());
-        }
-        TestPlan plan = unstated.isEmpty() ? test.plan() : test.plan().with(unstated);
-        boolean hasDate = values.containsKey(TestOption.DATE) || unstated.containsKey(TestOption.DATE);
-        return test.withPlan(hasDate ? plan : DatedInputs.chooseDate(plan));
+        return values.containsKey(TestOption.DATE) ? test : test.withPlan(DatedInputs.chooseDate(test.plan()));
     }
 
     /** Overrides a saved test with these settings. */

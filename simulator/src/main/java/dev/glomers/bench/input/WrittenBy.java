@@ -1,7 +1,6 @@
 package dev.glomers.bench.input;
 
-import dev.glomers.bench.input.compat.FormerModels;
-import dev.glomers.bench.plan.TestOption;
+import java.util.stream.Stream;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.support.BuildId;
 import java.nio.file.Path;
@@ -20,19 +19,16 @@ public enum WrittenBy {
 
     private static final String OF_REGRESSION_TEST = "#: bug ";
 
+    /** The text of a scenario has this heading, also if a program has saved it through the Java API. */
+    private static final String OF_EVENTS = "# Events: time in ms, who, what.";
+
     static String line() {
         return PREFIX + BuildId.CURRENT;
     }
 
-    /** Whether Glomers may have written the settings of the scenario with this text. An empty text is an unknown one. */
-    static boolean isSaved(Scenario scenario, String text) {
-        // A build that names itself also writes the date, so a user has removed a date that is missing.
-        return text.contains(PREFIX) ? scenario.flags().contains("--" + TestOption.DATE.label()) : isGenerated(text);
-    }
-
     /** Whether Glomers may have written the scenario with this text, whatever a user has changed since. */
     public static boolean isGenerated(String text) {
-        return text.isEmpty() || text.contains(PREFIX) || FormerModels.hasGeneratedComment(text);
+        return text.isEmpty() || Stream.of(PREFIX, OF_REGRESSION_TEST, OF_EVENTS).anyMatch(text::contains);
     }
 
     public static WrittenBy ofScenario(Scenario scenario) {
@@ -44,7 +40,7 @@ public enum WrittenBy {
         if (text.contains(OF_REGRESSION_TEST)) {
             return USER;
         }
-        return text.contains(PREFIX) || FormerModels.hasGeneratedComment(text) ? ANOTHER_BUILD : USER;
+        return text.contains(PREFIX) || text.contains(OF_EVENTS) ? ANOTHER_BUILD : USER;
     }
 
     /** Empty if the directory has no store with a plan. */

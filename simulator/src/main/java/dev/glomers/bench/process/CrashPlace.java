@@ -48,7 +48,7 @@ record CrashPlace(int status, Optional<String> fault, LogTail stderr, LogTail st
 
     /**
      * Such as {@code KeyError at node.py:12}, {@code exit status 3 after: the log has a gap at #}, or {@code SIGABRT,
-     * following: assertion at log.c:12}. Files of earlier releases have only the part before the origin.
+     * following: assertion at log.c:12}.
      */
     String describe() {
         return fatalPanic().map(Panic::identity).orElseGet(this::lastWords)

@@ -1,5 +1,6 @@
 package dev.glomers.bench.regression;
 
+import dev.glomers.bench.input.ScenarioFormat;
 import dev.glomers.bench.input.ScenarioFile;
 import dev.glomers.bench.input.UnshrunkTest;
 import dev.glomers.bench.input.WrittenBy;
@@ -106,8 +107,8 @@ public record RegressionFile(
                     variations = Integer.parseInt(checked(location, value, "\\d{1,4}", "a number from 0 to 9999"));
                 case "build" -> build.add(value);
                 case UnshrunkTest.SETTING -> unshrunk = Optional.of(UnshrunkTest.parse(location, value));
-                case WrittenBy.SETTING -> {
-                    // A regression test runs its variations in any build.
+                case WrittenBy.SETTING, ScenarioFormat.SETTING -> {
+                    // These are about the scenario. A regression test runs its variations in any build.
                 }
                 default ->
                     throw new ScenarioException(
@@ -143,6 +144,7 @@ public record RegressionFile(
         for (int number = 1; number <= script.size(); number++) {
             lines.add(script.get(number - 1) + (succeeded.contains(number) ? "  # succeeded" : ""));
         }
+        lines.add(ScenarioFormat.line());
         return String.join("\n", lines) + "\n";
     }
 }

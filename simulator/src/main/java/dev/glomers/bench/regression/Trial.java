@@ -1,5 +1,7 @@
 package dev.glomers.bench.regression;
 
+import dev.glomers.checkers.AnomalyKind;
+import dev.glomers.bench.explain.compat.FormerSignatures;
 import dev.glomers.bench.result.FailureKind;
 import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.scenario.Event;
@@ -56,11 +58,10 @@ record Trial(Variation test, TestResult outcome, Optional<Scenario> effective) {
     /** Whether the run has this failure, perhaps beside others. */
     boolean shows(String bug) {
         FailureKind failure = failure();
-        // Files of earlier releases name only a kind.
+        List<String> kinds =
+                failure.anomalies().keySet().stream().map(AnomalyKind::name).toList();
         return failure.signatures().stream().anyMatch(each -> each.isSameAfterEdits(bug))
-                || failure.toString().equals(bug)
-                || failure.anomalies().keySet().stream()
-                        .anyMatch(kind -> kind.name().equals(bug));
+                || FormerSignatures.names(bug, failure.toString(), kinds);
     }
 
     /** Whether a node crashed, hung or gave a wrong response. Missing responses only mean that a scenario did not play. */

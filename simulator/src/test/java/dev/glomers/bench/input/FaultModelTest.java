@@ -1,6 +1,10 @@
 package dev.glomers.bench.input;
 
+import java.time.Instant;
+import dev.glomers.bench.scenario.ScenarioException;
+import java.nio.file.StandardOpenOption;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -98,6 +102,8 @@ class FaultModelTest {
                 FaultModel.LATEST.version(),
                 read(plan, Map.of()).plan().faultModel().version());
         Files.writeString(plan, Files.readString(plan).replaceAll("\"fault-model\": *\"[^\"]*\",", ""));
+        assertEquals(FaultModel.LATEST, read(plan, Map.of()).plan().faultModel());
+        Files.writeString(plan, Files.readString(plan).replace("\"schema\": 3", "\"schema\": 2"));
 
         assertEquals(3, read(plan, Map.of()).plan().faultModel().version());
         assertEquals(
@@ -133,6 +139,28 @@ class FaultModelTest {
                     .toString();
             assertTrue(message.contains("only a newer release has this fault model"), message);
         }
+    }
+
+    @Test
+    void aScenarioOfTheCurrentFormatIsNotMigrated() throws IOException {
+        Path file = scenario("");
+        Instant firstDate = Instant.parse("2023-11-14T22:13:20Z");
+        assertEquals(firstDate, read(file, Map.of()).plan().date());
+
+        Files.writeString(file, ScenarioFormat.line() + "\r\n", StandardOpenOption.APPEND);
+        TestPlan plan = read(file, Map.of()).plan();
+        assertEquals(FaultModel.LATEST, plan.faultModel());
+        assertNotEquals(firstDate, plan.date());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, Upgrade Glomers", "two, expected a whole number", "0, expected a whole number"})
+    void anUnknownFormatIsRefused(String format, String advice) throws IOException {
+        Path file = Files.writeString(scenario(""), "#: format " + format + "\n", StandardOpenOption.APPEND);
+
+        String message = assertThrows(ScenarioException.class, () -> read(file, Map.of()))
+                .toString();
+        assertTrue(message.contains("saved.txt") && message.contains(advice), message);
     }
 
     private Path scenario(String flags) throws IOException {

@@ -22,9 +22,6 @@ public final class CellObservations {
 
     private final Map<Observation, Count> counts = new LinkedHashMap<>();
 
-    /** Earlier releases recorded only the faults that a test had missed. These are the lists of their tests with evidence. */
-    private final Map<List<String>, Count> formerMisses = new LinkedHashMap<>();
-
     /** For each reason why a test of pairs had no verdict, the items that such tests have left open. */
     private final Map<Observation, Set<Observation>> openBehind = new LinkedHashMap<>();
 
@@ -40,17 +37,14 @@ public final class CellObservations {
         return List.of(TIMED_OUT);
     }
 
-    void add(HuntRecord.TestRecord test) {
-        Count once = new Count(1, test.seed());
-        boolean isFormer = test.observations().isEmpty();
-        (isFormer ? formerVerdict(test) : test.observations()).forEach(each -> counts.merge(each, once, Count::plus));
-        if (isFormer && test.evidence().testsWithoutEvidence() == 0) {
-            formerMisses.merge(test.missedFaults(), once, Count::plus);
-        }
-        List<Observation> open = test.observations().stream()
+    /** Counts what the test with this seed has observed. */
+    void add(long seed, List<Observation> observations) {
+        Count once = new Count(1, seed);
+        observations.forEach(each -> counts.merge(each, once, Count::plus));
+        List<Observation> open = observations.stream()
                 .filter(each -> each.outcome() == Observation.Outcome.NOT_TESTED)
                 .toList();
-        boolean hasPairs = test.observations().stream()
+        boolean hasPairs = observations.stream()
                 .anyMatch(each -> OF_PAIRS.contains(each.obligation().kind()));
         for (Observation each : open) {
             if (hasPairs && each.obligation().equals(Obligation.VERDICT)) {
@@ -69,34 +63,11 @@ public final class CellObservations {
         test.observations().forEach(each -> counts.putIfAbsent(each, new Count(1, test.seed())));
     }
 
-    private static List<Observation> formerVerdict(HuntRecord.TestRecord test) {
-        if (test.ending() == HuntRecord.Ending.TIMED_OUT) {
-            return ofTimeout();
-        }
-        if (test.evidence().testsWithoutEvidence() > 0) {
-            return List.of(Observation.notTested(Obligation.VERDICT, "too little happened for a verdict", ""));
-        }
-        // The finds say whether a failure is new.
-        Observation known = new Observation(Obligation.VERDICT, Observation.Outcome.KNOWN, test.signature(), "");
-        Observation passed = Observation.passed(Obligation.VERDICT);
-        if (!test.hasFailed()) {
-            return List.of(passed);
-        }
-        return test.passesWithoutFaults() ? List.of(known, passed) : List.of(known);
-    }
-
     /** Each observation once. The order does not depend on that in which the tests have ended. */
     public Map<Observation, Count> counts() {
         Map<Observation, Count> all =
                 new TreeMap<>(Comparator.comparing(each -> each.fields().toString()));
         all.putAll(counts);
-        for (String fault :
-                formerMisses.keySet().stream().flatMap(List::stream).distinct().toList()) {
-            Obligation owed = new Obligation(Obligation.Kind.FAULT, fault);
-            Observation missed = Observation.notTested(owed, fault + " never affected a node in a conclusive test", "");
-            formerMisses.forEach((misses, count) ->
-                    all.merge(misses.contains(fault) ? missed : Observation.passed(owed), count, Count::plus));
-        }
         return all;
     }
 }

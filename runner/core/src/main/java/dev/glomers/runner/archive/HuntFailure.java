@@ -1,10 +1,10 @@
 package dev.glomers.runner.archive;
 
+import dev.glomers.bench.explain.compat.FormerSignatures;
 import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.glomers.bench.explain.Signature;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -153,8 +153,7 @@ public record HuntFailure(
 
     private boolean isNamedBy(HuntFailure other) {
         return signatures.stream()
-                .flatMap(each ->
-                        Stream.of(each, Signature.parse(each).withoutOrigin().toString()))
+                .flatMap(each -> Stream.of(each, FormerSignatures.withoutOrigin(each)))
                 .anyMatch(other.signatures::contains);
     }
 

@@ -1,5 +1,7 @@
 package dev.glomers.runner.archive;
 
+import dev.glomers.runner.archive.compat.FormerObservations;
+import java.util.Objects;
 import dev.glomers.checkers.Observation;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.HuntRecord.TestRecord;
@@ -54,7 +56,7 @@ public record HuntRecord(
 
         /** Adds a test, whose seed and failure have been entered already. */
         private Tally plus(TestRecord test) {
-            observations.add(test);
+            observations.add(test.seed(), test.observations());
             return new Tally(cell, failures, seeds, evidence.plus(test.evidence()), observations, endings);
         }
 
@@ -120,6 +122,7 @@ public record HuntRecord(
         AtomicLong spentMs = new AtomicLong(manifest.spent().wallMs());
         AtomicLong spentCpuMs = new AtomicLong(manifest.spent().cpuMs());
         List<HuntFailure> finds = finds(directory);
+        FormerObservations former = new FormerObservations();
         readTests(directory, finds, testRecord -> {
             Tally cell = cells.get(testRecord.cell());
             long index = testRecord.seed() - manifest.run().seed();
@@ -134,12 +137,28 @@ public record HuntRecord(
                 cell.failures.merge(testRecord.signature(), 1, Integer::sum);
             }
             cells.put(testRecord.cell(), cell.plus(testRecord));
+            if (testRecord.observations().isEmpty()) {
+                former.add(testRecord.cell(), asFormerRow(testRecord));
+            }
         });
+        for (FormerObservations.Observed test : former.all()) {
+            Objects.requireNonNull(cells.get(test.cell())).observations.add(test.seed(), test.observations());
+        }
         cutOffTests(
                 directory,
                 test -> Optional.ofNullable(cells.get(test.cell()))
                         .ifPresent(cell -> cell.observations.addCutOff(test)));
         return new HuntRecord(directory, manifest, List.copyOf(cells.values()), finds, spentMs.get(), spentCpuMs.get());
+    }
+
+    private static FormerObservations.Row asFormerRow(TestRecord test) {
+        return new FormerObservations.Row(
+                test.seed(),
+                test.ending() == Ending.TIMED_OUT,
+                test.evidence().testsWithoutEvidence() == 0,
+                test.hasFailed() ? Optional.of(test.signature()) : Optional.empty(),
+                test.passesWithoutFaults(),
+                test.missedFaults());
     }
 
     /** Reads the tests that have observed something, and have not run to their end. */

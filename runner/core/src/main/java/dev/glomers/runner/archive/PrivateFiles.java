@@ -4,12 +4,10 @@ import dev.glomers.bench.support.PrivateChecksums;
 import dev.glomers.bench.support.PrivatePaths;
 import dev.glomers.bench.support.json.Redaction;
 import dev.glomers.wire.Json;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -41,21 +39,7 @@ final class PrivateFiles {
 
     /** Completes the content of a file, if its raw file is there and can be read. */
     static ObjectNode restore(Path file, ObjectNode content) {
-        return rawFileOf(file)
-                .filter(Files::isRegularFile)
-                .flatMap(PrivateFiles::read)
-                .map(originals -> new Redaction(content, originals).restored())
-                .orElse(content);
-    }
-
-    private static Optional<ObjectNode> read(Path raw) {
-        try {
-            return Json.read(ArchiveJson.Input.bytes(raw)) instanceof ObjectNode originals
-                    ? Optional.of(originals)
-                    : Optional.empty();
-        } catch (IOException | JacksonException | IllegalArgumentException e) {
-            return Optional.empty();
-        }
+        return rawFileOf(file).map(raw -> Redaction.restore(content, raw)).orElse(content);
     }
 
     /** Empty for a file outside of runs and hunts. */

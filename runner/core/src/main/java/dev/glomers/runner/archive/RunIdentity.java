@@ -1,5 +1,6 @@
 package dev.glomers.runner.archive;
 
+import dev.glomers.runner.archive.compat.FormerIdentities;
 import dev.glomers.bench.support.Digest;
 import dev.glomers.runner.archive.RunManifest.PlannedCell;
 import java.nio.file.Path;
@@ -51,15 +52,14 @@ public final class RunIdentity {
         return settings;
     }
 
-    /** The identity of an archived run or hunt. Up to version 1.7, only the hashes in its provenance stand for its files. */
+    /** The identity of an archived run or hunt. */
     public static Identity of(Path directory, RunManifest run) {
-        return Identity.in(directory).orElseGet(() -> {
-            SortedMap<String, String> hashes = new TreeMap<>(run.provenance());
-            hashes.entrySet()
-                    .removeIf(fact -> DIGESTS.containsKey(fact.getKey())
-                            || !fact.getValue().matches("[0-9a-f]{64}"));
-            return new Identity(settings(run), new TreeMap<>(), hashes, List.of());
-        });
+        return Identity.in(directory)
+                .orElseGet(() -> new Identity(
+                        settings(run),
+                        new TreeMap<>(),
+                        FormerIdentities.files(run.provenance(), DIGESTS.keySet()),
+                        List.of()));
     }
 
     /**

@@ -1,12 +1,12 @@
 package dev.glomers.runner.experiment;
 
+import dev.glomers.runner.experiment.compat.FormerEntries;
 import dev.glomers.bench.support.yaml.Location;
 import dev.glomers.bench.support.yaml.Problem;
 import dev.glomers.bench.support.yaml.Problems;
 import dev.glomers.bench.support.yaml.Yaml;
 import dev.glomers.bench.support.yaml.YamlReader;
 import dev.glomers.checkers.history.TextFile;
-import dev.glomers.runner.archive.CsvText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -116,8 +116,7 @@ public final class KnownFailuresReader {
 
         /** The signature or the kind; empty if the entry names only a test. */
         public Optional<String> failure() {
-            // Older versions printed kinds with the apostrophe for spreadsheets.
-            return signature.or(() -> kind.map(CsvText::unguarded));
+            return signature.or(() -> kind.map(FormerEntries::currentKind));
         }
 
         /** The entry in a few words: {@code strategy=star: seed 42}. */

@@ -48,10 +48,8 @@ public final class ExperimentText {
         if (!(workload.get("requests").orElse(null) instanceof Yaml.Mapping requests)) {
             return !has("requests");
         }
-        // Version 1.3.0 called its placeholder read.
-        String name = requests.has("read") && expectsOnlyResponses() ? "read" : PLACEHOLDER;
         return requests.entries().size() == 1
-                && requests.get(name).orElse(null) instanceof Yaml.Mapping request
+                && requests.get(PLACEHOLDER).orElse(null) instanceof Yaml.Mapping request
                 && request.has("read-only");
     }
 

@@ -43,7 +43,7 @@ class ExperimentTextTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"placeholder:\n      read-only: true\n      http: GET /health", "read: { read-only: true }"})
+            strings = {"placeholder:\n      read-only: true\n      http: GET /health", "placeholder: { read-only: true }"})
     void thePlaceholderIsRecognizedInAnyLayout(String requests) {
         assertTrue(experiment(requests).isPending());
     }

@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.archive;
 
+import dev.glomers.runner.cli.archive.compat.MissingDetails;
 import dev.glomers.bench.process.cache.StartupCache;
 import dev.glomers.bench.process.image.Images;
 import dev.glomers.bench.process.os.OrphanedProcesses;
@@ -272,7 +273,7 @@ public final class CleanCommand extends ArchiveCommand {
             for (Path directory : runs) {
                 Run run = Archive.read(directory);
                 // The cells' pages need these details once the stores are gone.
-                ReportCommand.addMissingDetails(run);
+                MissingDetails.addTo(run);
                 Removal.removeStores(directory);
                 out().println("Report: " + Reports.write(run));
             }
@@ -289,7 +290,7 @@ public final class CleanCommand extends ArchiveCommand {
             return;
         }
         // Reads the stores as they are now.
-        ReportCommand.addMissingDetails(run);
+        MissingDetails.addTo(run);
         long before = Removal.storeBytes(directory);
         for (CellRecord cell : chosen) {
             try {

@@ -1,25 +1,21 @@
 package dev.glomers.runner.cli.archive;
 
+import dev.glomers.runner.cli.archive.compat.MissingDetails;
 import dev.glomers.runner.archive.Archive;
-import dev.glomers.runner.archive.CellDetail;
-import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.OutputFile;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.cli.common.ArchiveCommand;
 import dev.glomers.runner.cli.common.ExitCode;
-import dev.glomers.runner.engine.store.StoreReader;
 import dev.glomers.runner.report.ArchiveReport;
 import dev.glomers.runner.report.Reports;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.hunt.HuntJUnitXml;
 import dev.glomers.runner.report.hunt.HuntReport;
 import dev.glomers.runner.support.UserError;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -62,7 +58,7 @@ public final class ReportCommand extends ArchiveCommand {
         }
         Run run = Archive.read(directory);
         Variation chosen = comparison.appliedTo(run);
-        addMissingDetails(run);
+        MissingDetails.addTo(run);
         Path report = Reports.write(chosen);
         ci.write(chosen);
         out().println("Report: " + report);
@@ -71,23 +67,6 @@ public final class ReportCommand extends ArchiveCommand {
             out().println("All runs: " + ArchiveReport.write(around));
         }
         return ExitCode.MET;
-    }
-
-    /** Adds {@code detail.json} to old runs that have none or an incomplete one, if their stores still exist. */
-    static void addMissingDetails(Run run) {
-        for (CellRecord cell : run.cells()) {
-            Path files = Archive.cellFolder(run.directory(), cell.id());
-            Optional<Path> store = Optional.of(files.resolve("store")).filter(Files::isDirectory);
-            Optional<CellDetail> known = store.flatMap(any -> Archive.detail(run.directory(), cell.id()));
-            if (store.isPresent() && known.map(CellDetail::lacksImpacts).orElse(true)) {
-                StoreReader reader = new StoreReader(store, files.resolve("console.txt"));
-                CellDetail read = reader.left().detail();
-                Archive.addDetail(
-                        run.directory(),
-                        cell.id(),
-                        known.map(it -> it.withImpacts(read.impacts())).orElse(read));
-            }
-        }
     }
 
     public static final class CiOption {

@@ -238,7 +238,7 @@ record TestLoader(TestArguments arguments, Map<TestOption, String> values, Archi
         Optional<Path> history = Optional.empty();
         if (ArchivedTests.isFailureFile(path)) {
             Path directory = ArchivedTests.directoryOfFailure(path);
-            // Hunts of earlier releases recorded only the arguments, whose paths are absolute.
+            // Without a store, only the arguments describe the test. Their paths are absolute.
             test = SavedStores.findPlan(directory).isPresent()
                     ? SavedTests.load(directory, HERE, overrides)
                     : SavedTests.fromRecord(ofBench(failure.argv(), path), harnessOf(path), HERE, overrides)

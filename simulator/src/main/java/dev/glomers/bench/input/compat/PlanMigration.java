@@ -22,12 +22,22 @@ public final class PlanMigration {
     private PlanMigration() {}
 
     /**
-     * Releases up to 1.3.0 rewrote the paths of jars in a workload's definition. This makes them relative to the workload's
-     * file again, or absolute if it has none.
+     * Releases up to 1.3.0, which did not name their build, rewrote the paths of jars in a workload's definition. This makes
+     * them relative to the workload's file again, or absolute if it has none.
      *
+     * @param source the workload's file
      * @param absolute resolves a path that begins with the plan's directory
      */
-    public static String withJarsAsWritten(String definition, Optional<Path> source, UnaryOperator<String> absolute) {
+    public static void restoreJars(JsonNode plan, Optional<Path> source, UnaryOperator<String> absolute) {
+        if (!plan.has("writtenBy")
+                && plan.path("workload") instanceof ObjectNode workload
+                && !workload.has("directory")
+                && workload.path("definition").isString()) {
+            workload.put("definition", withJarsAsWritten(workload.path("definition").stringValue(), source, absolute));
+        }
+    }
+
+    private static String withJarsAsWritten(String definition, Optional<Path> source, UnaryOperator<String> absolute) {
         return JAR.matcher(definition).replaceAll(found -> {
             Path jar = Path.of(absolute.apply(found.group()));
             return Matcher.quoteReplacement(
@@ -42,10 +52,34 @@ public final class PlanMigration {
         if (plan.path("schema").intValue() == 1) {
             fromSchema1(plan);
         }
-        // Releases up to 1.8 stored this option, which had no effect.
-        if (plan.path("settings") instanceof ObjectNode settings) {
-            settings.remove("first-boot");
+        if (plan.path("schema").intValue() == 2) {
+            fromSchema2(plan);
         }
+    }
+
+    private static void fromSchema2(ObjectNode plan) {
+        plan.put("schema", 3);
+        if (!plan.hasNonNull("settings")) {
+            plan.putObject("settings");
+        }
+        if (plan.path("settings") instanceof ObjectNode settings) {
+            // This option had no effect.
+            settings.remove("first-boot");
+            if (!settings.has("fault-model")) {
+                settings.put("fault-model", FormerModels.UNSTATED);
+                if (!settings.has("date") && hasProcessesInVirtualTime(plan)) {
+                    settings.put("date", FormerModels.FIRST_DATE);
+                }
+            }
+        }
+    }
+
+    private static boolean hasProcessesInVirtualTime(ObjectNode plan) {
+        return !plan.path("clock").stringValue("").equals("real")
+                && plan.path("roles")
+                        .valueStream()
+                        .map(role -> role.path("launch"))
+                        .anyMatch(launch -> launch.has("executable") || launch.has("image"));
     }
 
     private static void fromSchema1(ObjectNode plan) {

@@ -1,5 +1,11 @@
 package dev.glomers.bench.support.json;
 
+import java.io.IOException;
+import java.io.InputStream;
+import tools.jackson.core.JacksonException;
+import java.util.Optional;
+import java.nio.file.Path;
+import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.wire.Json;
 import java.util.function.UnaryOperator;
 import tools.jackson.core.JsonPointer;
@@ -18,6 +24,7 @@ public record Redaction(ObjectNode published, ObjectNode originals) {
     /** The name of the raw file is that of the published one with this ending. */
     public static final String ENDING = ".private";
 
+    private static final int MAX_RAW_BYTES = 128 << 20;
     private static final String PUBLISHED = "published";
     private static final String ORIGINAL = "original";
 
@@ -63,8 +70,25 @@ public record Redaction(ObjectNode published, ObjectNode originals) {
         }
     }
 
+    /**
+     * Completes a published form from its raw file, which may be packed. It stays as it is if that file is missing or damaged.
+     */
+    public static ObjectNode restore(ObjectNode published, Path rawFile) {
+        Optional<Path> found = StoreFile.find(rawFile);
+        if (found.isEmpty()) {
+            return published;
+        }
+        try (InputStream in = StoreFile.open(found.get())) {
+            return Json.read(in.readNBytes(MAX_RAW_BYTES)) instanceof ObjectNode originals
+                    ? new Redaction(published, originals).restored()
+                    : published;
+        } catch (IOException | JacksonException | IllegalArgumentException e) {
+            return published;
+        }
+    }
+
     /** Puts the originals back into the published form. A value that somebody has edited since stays as it is. */
-    public ObjectNode restored() {
+    private ObjectNode restored() {
         originals.forEachEntry((pointer, values) -> {
             if (pointer.startsWith("/")
                     && values.has(ORIGINAL)

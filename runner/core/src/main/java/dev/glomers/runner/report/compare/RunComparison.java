@@ -1,5 +1,6 @@
 package dev.glomers.runner.report.compare;
 
+import dev.glomers.runner.archive.compat.FormerParameters;
 import static java.util.Comparator.comparing;
 
 import dev.glomers.runner.archive.CellGroup;
@@ -16,9 +17,7 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -36,7 +35,6 @@ public record RunComparison(
         List<String> onlyInBase,
         List<String> onlyInRun) {
     private static final int ROOM_FOR_IDS = 40;
-    private static final Pattern ARGUMENT = Pattern.compile("(^|,)args\\.");
 
     /** {@code broadcast/20261123T103000Z, commit 896a71c, simulator 1.0.0 in virtual time}. */
     static String describe(Run run) {
@@ -58,16 +56,9 @@ public record RunComparison(
         return run.manifest().experiment() + "/" + run.manifest().runId();
     }
 
-    /** The parameters under the same names in old and new runs. */
+    /** The parameters under the names by which runs are compared. */
     static SortedMap<String, String> parametersOf(CellGroup group) {
-        SortedMap<String, String> parameters = new TreeMap<>();
-        group.parameters().forEach((name, value) -> parameters.put(withoutPrefixes(name), value));
-        return parameters.size() == group.parameters().size() ? parameters : group.parameters();
-    }
-
-    /** Older runs call a node's argument {@code jitter}, not {@code args.jitter}: it was no option of the test yet. */
-    private static String withoutPrefixes(String names) {
-        return ARGUMENT.matcher(names).replaceAll("$1");
+        return FormerParameters.comparable(group.parameters());
     }
 
     /** Matches cells with the same name and parameters, then those with the same id: {@link #caveats} has their options. */
@@ -75,7 +66,7 @@ public record RunComparison(
         List<CellGroup> before = CellGroup.of(base.cells());
         List<CellGroup> after = CellGroup.of(run.cells());
         List<Function<CellGroup, Object>> keys =
-                List.of(group -> List.of(group.name(), parametersOf(group)), group -> withoutPrefixes(group.id()));
+                List.of(group -> List.of(group.name(), parametersOf(group)), group -> FormerParameters.comparable(group.id()));
         Map<CellGroup, CellGroup> matches = Matching.of(before, after, keys);
         Comparability comparability = new Comparability(base.manifest(), run.manifest());
         List<CellComparison> cells = new ArrayList<>();

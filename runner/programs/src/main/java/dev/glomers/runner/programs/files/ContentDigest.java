@@ -38,6 +38,11 @@ public final class ContentDigest {
                 // Then it counts like any other file.
             }
         }
+        return ofBytes(file);
+    }
+
+    /** Every byte counts, also in a jar. */
+    public static String ofBytes(Path file) throws IOException {
         CRC32 first = new CRC32();
         CRC32C second = new CRC32C();
         byte[] buffer = new byte[BUFFER_BYTES];

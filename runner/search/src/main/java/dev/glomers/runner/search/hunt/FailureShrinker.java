@@ -178,7 +178,7 @@ public final class FailureShrinker {
                                 && explanation.ops().isEmpty());
     }
 
-    /** Loads the plan in the failure's store. Hunts of earlier releases recorded only a command line. */
+    /** Loads the plan in the failure's store. If the test has left no store, only its command line describes it. */
     private PreparedTest test(HuntFailure find) {
         Path directory = folder.resolve(find.name()).toAbsolutePath();
         if (SavedStores.findPlan(directory).isPresent()) {
