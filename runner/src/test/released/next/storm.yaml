@@ -14,4 +14,3 @@ options:
   nemesis-interval: 1
   nemesis-timing: storm
   nemesis-avoid: crash:app:right-after:truncates notes.json.new
-  fault-model: 3
