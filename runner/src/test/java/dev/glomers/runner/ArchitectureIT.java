@@ -215,7 +215,6 @@ final class ArchitectureIT {
             "FailureNames",
             "KnownFailures",
             "TestFailure",
-            "KnownFailuresReader",
             "Signature",
             "HuntFailure",
             "Trial",

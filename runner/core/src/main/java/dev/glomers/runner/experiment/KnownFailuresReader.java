@@ -1,6 +1,5 @@
 package dev.glomers.runner.experiment;
 
-import dev.glomers.runner.experiment.compat.FormerEntries;
 import dev.glomers.bench.support.yaml.Location;
 import dev.glomers.bench.support.yaml.Problem;
 import dev.glomers.bench.support.yaml.Problems;
@@ -116,7 +115,7 @@ public final class KnownFailuresReader {
 
         /** The signature or the kind; empty if the entry names only a test. */
         public Optional<String> failure() {
-            return signature.or(() -> kind.map(FormerEntries::currentKind));
+            return signature.or(() -> kind);
         }
 
         /** The entry in a few words: {@code strategy=star: seed 42}. */

@@ -1,5 +1,6 @@
 package dev.glomers.runner.search.compat;
 
+import dev.glomers.runner.archive.CsvText;
 import dev.glomers.bench.result.EvidenceGap;
 import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.checkers.Checks;
@@ -39,9 +40,11 @@ public final class FormerKinds {
     private FormerKinds() {}
 
     /**
-     * Whether an entry with the kind {@code known} is about a failure with the name {@code found}. Either may be old.
+     * Whether an entry with this kind is about a failure with the name {@code found}. Either may be old.
      */
-    public static boolean matches(String known, String found) {
+    public static boolean matches(String entry, String found) {
+        // Reports used to offer a kind with the apostrophe that keeps a spreadsheet from reading a formula.
+        String known = CsvText.unguarded(entry);
         String former = storedName(found);
         if (known.equals(found) || known.equals(former) || storedName(known).equals(found)) {
             return true;
