@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 /**
  * Decides whether the bug of a regression test is gone. That its scenario passes is not enough, since any change of the
  * program can move the bug out of the scenario's way. So variations and the unshrunk test follow, and the result says
- * if the scenario no longer does what it did.
+ * if the scenario no longer does what it did. Any failure of these runs fails the test, also if it is another bug.
  */
 public final class Regression {
     private static final int MAX_DEPARTURES = 3;
@@ -107,15 +107,19 @@ public final class Regression {
                         + whole.test().describe() + ".");
                 return decision(whole);
             }
-            if (whole.failure().isFailure()) {
-                warnings.add("The unshrunk test has another failure, " + whole.failure()
-                        + ", which may hide the bug. Search for it with a hunt.");
+            // The load of the hunt that found the bug can explain missing responses, unless the nodes never recovered.
+            if (whole.hasFailed() || whole.outcome().lastingGap().isPresent()) {
+                withOtherFailure = withOtherFailure.or(() -> Optional.of(whole));
             } else if (!whole.outcome().isValid()) {
                 warnings.add("The unshrunk test has no verdict, so it does not show that the bug is gone.");
             }
         }
-        withOtherFailure.ifPresent(trial -> warnings.add("A variation of the scenario has another failure, "
-                + trial.failure() + ": " + trial.test().describe() + ". Search for it with a hunt."));
+        if (withOtherFailure.isPresent()) {
+            Trial other = withOtherFailure.get();
+            warnings.add("The scenario itself no longer shows " + file.bug() + ", but a variation has another failure: "
+                    + other.test().describe() + ".");
+            return decision(other);
+        }
         return plays(exact) || test.plan().workload().sendsPairs() ? decision(exact) : withoutScenario(exact, standIn);
     }
 
