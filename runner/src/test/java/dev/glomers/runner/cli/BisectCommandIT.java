@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli;
 
+import java.nio.file.StandardCopyOption;
 import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -128,6 +129,50 @@ final class BisectCommandIT {
         Printed said = glomers("bisect", "--good", "HEAD~13");
         assertFound(said);
         assertFalse(said.out().contains(" 5 of 5 seeds"), said::toString);
+    }
+
+    /** One commit for each text. A node that is slow starts so late that its tests are undecided. */
+    private void commitsWithFlaws(String... flaws) throws IOException {
+        needs(Need.VIRTUAL_TIME, Need.PYTHON);
+        Files.copy(
+                Path.of("src/test/resources/outcomes/flawed.py"),
+                folder.resolve("node.py"),
+                StandardCopyOption.COPY_ATTRIBUTES);
+        Files.writeString(folder.resolve("mine.yaml"), """
+            question: Are the ids unique after a kill?
+            workload: unique-ids
+            node: ./node.py
+            options: {node-count: 1, concurrency: 10, rate: 10, time-limit: 4, nemesis: kill, nemesis-interval: 1, nemesis-timing: regular}
+            """);
+        for (int i = 0; i < flaws.length; i++) {
+            Files.writeString(folder.resolve("flaws.txt"), flaws[i]);
+            git("add", ".");
+            git("commit", "--allow-empty", "-qm", "Change " + (i + 1));
+        }
+    }
+
+    @Test
+    void undecidedCommitsAreSkipped() throws IOException {
+        commitsWithFlaws("", "forgets", "forgets slow", "forgets slow", "forgets");
+
+        Printed said = glomers("bisect", "--good", "HEAD~4", "--seeds", "3");
+
+        assertEquals(ExitCode.MET.code(), said.exitCode(), said::toString);
+        assertTrue(said.out().matches("(?s).*The first bad commit: \\w+ \"Change 2\".*"), said::toString);
+    }
+
+    @Test
+    void anUndecidedCommitIsNeitherGoodNorBad() throws IOException {
+        commitsWithFlaws("", "forgets slow", "forgets");
+
+        Printed between = glomers("bisect", "--good", "HEAD~2", "--seeds", "3");
+        Printed asGood = glomers("bisect", "--good", "HEAD~1", "--seeds", "3");
+        Printed asBad = glomers("bisect", "--good", "HEAD~2", "--bad", "HEAD~1", "--seeds", "3");
+
+        assertEquals(ExitCode.NOT_JUDGED.code(), between.exitCode(), between::toString);
+        assertTrue(between.out().contains("\"Change 2\"") && between.out().contains("\"Change 3\""));
+        assertTrue(asGood.err().startsWith("--good: found HEAD~1, which is undecided"), asGood::toString);
+        assertTrue(asBad.err().startsWith("--bad: found HEAD~1, which is undecided"), asBad::toString);
     }
 
     @Test

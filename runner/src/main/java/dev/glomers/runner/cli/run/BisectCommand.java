@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.run;
 
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.bench.support.Nearest;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.cli.common.ExitCode;
@@ -41,7 +42,7 @@ import picocli.CommandLine.Option;
                 always uses the experiment as it is now, and does not change your working tree.
 
                 If a configuration fails only with some seeds, each commit is tested with many seeds. Commits whose node cannot
-                be built or started are skipped. See docs/experiments.md.
+                be built or started are skipped, and so are those whose tests are undecided. See docs/experiments.md.
                 """, footer = """
                 glomers bisect my-experiment.yaml --good v1.0
                 glomers bisect gossip-glomers --node ./my-node --build make \\
@@ -118,7 +119,7 @@ public final class BisectCommand extends SearchCommand {
                     return screen.finish(conclusion, rerun);
                 } catch (InterruptedException e) {
                     terminal().println("Stopped.");
-                    return ExitCode.MISSED;
+                    return ExitCode.of(Outcome.UNFINISHED);
                 }
             });
         }

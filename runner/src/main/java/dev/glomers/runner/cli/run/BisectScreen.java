@@ -96,9 +96,9 @@ final class BisectScreen implements BisectProgress {
         Result failure = conclusion.failure();
         terminal.println();
         if (left.size() > 1) {
-            terminal.text("The first bad commit is one of these. The others between them can't be tested.", Style.BOLD);
+            terminal.text("The first bad commit is one of these, since the skipped ones decide nothing.", Style.BOLD);
             left.forEach(each -> terminal.println("  " + describe(each)));
-            return ExitCode.MISSED;
+            return ExitCode.NOT_JUDGED;
         }
         Commit commit = left.get(0);
         terminal.text("The first bad commit: " + describe(commit), Style.BOLD);

@@ -32,6 +32,6 @@ public interface BisectProgress {
     /** A commit between the ends has been tested, which leaves this many suspects. */
     void judged(Commit commit, boolean isGood, int suspects);
 
-    /** A commit can't be built or started. */
+    /** A commit can't be built or started, or its tests are undecided. */
     void skipped(Commit commit, String why);
 }

@@ -37,10 +37,13 @@ public final class Bisection {
     private int tested;
     private long nanos;
 
+    /** The fewest passes on which a good commit rests, if undecided tests have left it with fewer than planned. */
+    private int fewestPasses = Integer.MAX_VALUE;
+
     /**
      * The end of the search.
      *
-     * @param suspects the first bad commit; several if the commits between them can't be tested
+     * @param suspects the first bad commit; several if the commits between them can't be tested, or are undecided
      * @param failure the last failure that was seen
      * @param risk the probability that a bad commit passed by chance
      */
@@ -56,7 +59,7 @@ public final class Bisection {
         this.suspects = new Suspects(nodes.get(0).folder(), revisions.goodCommit(), revisions.badCommit());
     }
 
-    /** @throws UserError if the good end fails, or if the bad end passes or can't be built */
+    /** @throws UserError if the good end does not pass, or if the bad end does not fail or can't be built */
     public Conclusion run() throws InterruptedException {
         progress.began(suspects.count(), suspects.steps());
         Ends ends = ends();
@@ -68,18 +71,15 @@ public final class Bisection {
         for (Optional<String> next = suspects.next(); next.isPresent(); next = suspects.next()) {
             Commit commit = suspects.commit(next.get());
             try (RevisionTests built = build(siblings, commit.id(), commit.hash())) {
-                Result last = untilFailure(built, trials(siblings, needed));
+                Result last = judge(built, siblings, needed);
                 if (last.hasPassed()) {
                     suspects.addGood(commit.hash());
-                } else if (last.status().isVerdict()
-                        || last.status() == CellStatus.HUNG
-                        || last.status() == failure.status()) {
+                } else if (isBad(last, failure)) {
                     suspects.addBad(commit.hash());
                     failing.remove(last.trial());
                     failing.add(0, last.trial());
                     failure = last;
                 } else {
-                    // A node that can't even run says nothing about a wrong answer.
                     suspects.skip(commit.hash());
                     progress.skipped(commit, last.explanation());
                     continue;
@@ -88,7 +88,13 @@ public final class Bisection {
             }
         }
         List<Commit> left = suspects.all().stream().map(suspects::commit).toList();
-        return new Conclusion(left, failure, ends.rate().missedBy(needed));
+        return new Conclusion(left, failure, ends.rate().missedBy(Math.min(needed, fewestPasses)));
+    }
+
+    /** An undecided test proves nothing, and a node that can't even run says nothing about a wrong answer. */
+    private static boolean isBad(Result result, Result failure) {
+        CellStatus status = result.status();
+        return result.hasFailed() && (status.isVerdict() || status == CellStatus.HUNG || status == failure.status());
     }
 
     /** @param failure of the bad end, in a cell that passes at the good end */
@@ -101,9 +107,9 @@ public final class Bisection {
                 Result failure = regression(failures, good);
                 List<NodeInGit> siblings = siblings(failure.trial());
                 FailureRate rate = rate(bad, siblings);
-                Result last = untilFailure(good, trials(siblings, rate.testsFor(RISK, maxSeeds)));
+                Result last = judge(good, siblings, rate.testsFor(RISK, maxSeeds));
                 if (!last.hasPassed()) {
-                    throw isBadToo(last);
+                    throw isNotGood(last);
                 }
                 progress.confirmedEnd(suspects.commit(revisions.goodCommit()), revisions.good(), true);
                 return new Ends(failure, rate);
@@ -113,8 +119,8 @@ public final class Bisection {
 
     /** The cells that fail at the bad end, each with its first failure. */
     private List<Result> failures(RevisionTests bad) throws InterruptedException {
-        List<Result> failures = new ArrayList<>(test(bad, trials(nodes, 0, 1), false));
-        for (Result result : failures) {
+        List<Result> results = new ArrayList<>(test(bad, trials(nodes, 0, 1), false));
+        for (Result result : results) {
             if (result.status() == CellStatus.NOT_BUILT) {
                 boolean hasBuild = nodes.stream()
                         .anyMatch(node ->
@@ -124,16 +130,20 @@ public final class Bisection {
                         + (hasBuild ? "" : "\n    if it has to be built, add --build COMMAND"));
             }
         }
-        failures.removeIf(Result::hasPassed);
-        if (failures.isEmpty()) {
+        if (results.stream().noneMatch(Result::hasFailed)) {
             List<NodeInGit> seeded =
                     nodes.stream().filter(node -> node.cell().seed().isEmpty()).toList();
-            failures.addAll(test(bad, trials(seeded, 1, maxSeeds), true));
-            failures.removeIf(Result::hasPassed);
+            results.addAll(test(bad, trials(seeded, 1, maxSeeds), true));
         }
+        List<Result> failures = results.stream().filter(Result::hasFailed).toList();
         if (failures.isEmpty()) {
+            long passes = results.stream().filter(Result::hasPassed).count();
+            if (passes == 0) {
+                throw new UserError("--bad: found " + revisions.bad() + ", which is undecided\n    "
+                        + describe(results.get(0)) + "\n    expected a revision that fails");
+            }
             boolean isDirty = Git.isDirty(nodes.get(0).folder(), false).orElse(false);
-            throw new UserError("--bad: found " + revisions.bad() + ", which passes " + Plural.of(tested, "test")
+            throw new UserError("--bad: found " + revisions.bad() + ", which passes " + Plural.of(passes, "test")
                     + (isDirty
                             ? "\n    only commits are tested, so your uncommitted changes may be what fails"
                             : "\n    expected a revision that fails; more --seeds may find a rare failure"));
@@ -146,32 +156,40 @@ public final class Bisection {
     private Result regression(List<Result> failures, RevisionTests good) throws InterruptedException {
         List<Result> before = test(good, failures.stream().map(Result::trial).toList(), false);
         for (int i = 0; i < before.size(); i++) {
-            if (before.get(i).hasPassed()) {
+            if (!before.get(i).hasFailed()) {
                 Result failure = failures.get(i);
                 progress.foundRegression(failure);
                 return failure;
             }
         }
-        throw isBadToo(before.get(0));
+        throw isNotGood(before.get(0));
     }
 
-    private UserError isBadToo(Result result) {
-        return new UserError("--good: found " + revisions.good() + ", which fails, too\n    " + name(result.trial())
-                + ": " + result.explanation() + "\n    expected a revision that passes");
+    private UserError isNotGood(Result result) {
+        return new UserError("--good: found " + revisions.good() + ", which "
+                + (result.hasFailed() ? "fails, too" : "is undecided") + "\n    " + describe(result)
+                + "\n    expected a revision that passes");
     }
 
+    private static String describe(Result result) {
+        return name(result.trial()) + ": " + result.explanation();
+    }
+
+    /** How many of the decided tests of the bad end fail. */
     private FailureRate rate(RevisionTests bad, List<NodeInGit> siblings) throws InterruptedException {
         List<Trial> all = trials(siblings, maxSeeds);
         int done = 0;
+        int passes = 0;
         while (done < all.size() && failing.size() < FAILURES) {
-            List<Result> results = test(bad, all.subList(done, Math.min(all.size(), done + FAILURES)), false);
-            results.stream()
-                    .filter(result -> !result.hasPassed())
-                    .map(Result::trial)
-                    .forEach(failing::add);
-            done += results.size();
+            for (Result result : test(bad, all.subList(done, Math.min(all.size(), done + FAILURES)), false)) {
+                if (result.hasFailed()) {
+                    failing.add(result.trial());
+                }
+                passes += result.hasPassed() ? 1 : 0;
+                done++;
+            }
         }
-        return new FailureRate(failing.size(), done);
+        return new FailureRate(failing.size(), failing.size() + passes);
     }
 
     /** The cells that differ from this one only in their repetition or seed. */
@@ -209,10 +227,30 @@ public final class Bisection {
                 pool, some.stream().map(node -> node.at(name, commit)).toList());
     }
 
-    /** The first failure, or else the last pass. */
-    private Result untilFailure(RevisionTests built, List<Trial> trials) throws InterruptedException {
-        List<Result> results = test(built, trials, true);
-        return results.get(results.size() - 1);
+    /**
+     * Tests a commit until a test fails, or enough have passed. Further seeds replace those of undecided tests, unless
+     * all of the first tests are undecided.
+     *
+     * @return the failure, or else a pass, or else an undecided test
+     */
+    private Result judge(RevisionTests built, List<NodeInGit> siblings, int needed) throws InterruptedException {
+        List<Trial> all = trials(siblings, maxSeeds);
+        List<Result> passes = new ArrayList<>();
+        int done = 0;
+        while (done < all.size() && passes.size() < needed) {
+            int end = Math.min(all.size(), done + needed - passes.size());
+            List<Result> results = test(built, all.subList(done, end), true);
+            results.stream().filter(Result::hasPassed).forEach(passes::add);
+            Result last = results.get(results.size() - 1);
+            if (last.hasFailed() || passes.isEmpty()) {
+                return last;
+            }
+            done = end;
+        }
+        if (passes.size() < Math.min(needed, all.size())) {
+            fewestPasses = Math.min(fewestPasses, passes.size());
+        }
+        return passes.get(0);
     }
 
     private List<Result> test(RevisionTests built, List<Trial> trials, boolean untilFailure)

@@ -1,5 +1,9 @@
 package dev.glomers.runner.search.bisect;
 
+import dev.glomers.runner.archive.Grade;
+import dev.glomers.runner.run.Grading;
+import dev.glomers.runner.archive.HuntFailure;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.FileToRead;
 import dev.glomers.runner.archive.HuntManifest;
@@ -45,7 +49,15 @@ public final class RevisionTests implements AutoCloseable {
     /** A test that {@code run --cell ID --seed N} repeats. */
     public record Trial(String cell, long seed) {}
 
-    public record Result(Trial trial, boolean hasPassed, CellStatus status, String explanation) {}
+    public record Result(Trial trial, Outcome outcome, CellStatus status, String explanation) {
+        boolean hasPassed() {
+            return outcome == Outcome.PASSED;
+        }
+
+        boolean hasFailed() {
+            return outcome == Outcome.FAILED;
+        }
+    }
 
     /**
      * Runs tests in this order, each only once, or only up to the first that fails. The results are in the same order.
@@ -62,7 +74,7 @@ public final class RevisionTests implements AutoCloseable {
                 Result before = known.get(trial);
                 Result result = before == null ? run(trial) : before;
                 known.put(trial, result);
-                if (untilFailure && !result.hasPassed()) {
+                if (untilFailure && result.hasFailed()) {
                     end.accumulateAndGet(index, Math::min);
                 }
                 return Optional.of(result);
@@ -80,27 +92,35 @@ public final class RevisionTests implements AutoCloseable {
             throw new IllegalArgumentException("the configuration " + trial.cell() + " was not built");
         }
         if (cell.node() instanceof NodeSpec.Missing missing) {
-            return new Result(trial, false, missing.status(), FileToRead.withoutLogs(missing.why()));
+            return new Result(trial, Outcome.FAILED, missing.status(), FileToRead.withoutLogs(missing.why()));
         }
         long seed = CellTask.seedOf(cell, trial.seed());
         Cell alone = CellTask.outsideHunt(cell);
         Ending ending = pool.findOrRun(
                 alone, alone.test(seed), Ending.class, directory -> run(alone, seed, directory), Ending::isSettled);
-        return new Result(trial, ending.hasPassed(), ending.status(), ending.explanation());
+        return new Result(trial, ending.outcome(), ending.status(), ending.explanation());
     }
 
     /** @param isSettled false if the test has not ended by itself, or if its failure may not happen again */
-    record Ending(boolean hasPassed, CellStatus status, String explanation, boolean isSettled, Instant start)
+    record Ending(Outcome outcome, CellStatus status, String explanation, boolean isSettled, Instant start)
             implements TestPool.Summary {}
 
     private Ending run(Cell cell, long seed, Path directory) throws IOException, InterruptedException {
         Instant start = Instant.now();
         HuntTestResult result = new HuntTestRunner(pool).run(cell, seed, HuntManifest.SEEDS, directory);
-        boolean hasEnded = result.grading().result().harnessFailure().isEmpty();
-        return result.find()
-                .map(find ->
-                        new Ending(false, find.status(), find.explanation(), hasEnded && find.mayReproduce(), start))
-                .orElse(new Ending(true, CellStatus.VALID, "", hasEnded, start));
+        Grading grading = result.grading();
+        Optional<HuntFailure> find = result.find();
+        // A test that passed only in its second run has a find.
+        Outcome outcome = grading.hasPassed() && find.isPresent() ? Outcome.FAILED : grading.outcome();
+        boolean isSettled = grading.result().harnessFailure().isEmpty()
+                && grading.grade() != Grade.DISTURBED
+                && find.map(HuntFailure::mayReproduce).orElse(true);
+        return new Ending(
+                outcome,
+                find.map(HuntFailure::status).orElse(grading.result().status()),
+                find.map(HuntFailure::explanation).orElseGet(() -> FileToRead.withoutLogs(grading.explanation())),
+                isSettled,
+                start);
     }
 
     @Override
