@@ -83,10 +83,10 @@ class Runner:
         code = self.execute(directory, [str(self.glomers), "run", "corpus.yaml", *ENGINE_FLAGS[engine], "--seed", str(self.seed),
                                         "--no-shrink", "--results", "results"])
         tables = directory.glob("results/corpus/[0-9]*/cells.csv")
-        match [(row["status"], row["grade"]) for table in tables for row in csv.DictReader(table.read_text().splitlines(keepends=True))]:
-            case [("valid", "met")] if code == GLOMERS_PASSED:
+        match [(row["status"], row["outcome"]) for table in tables for row in csv.DictReader(table.read_text().splitlines(keepends=True))]:
+            case [("valid", "passed")] if code == GLOMERS_PASSED:
                 outcome = Outcome(VALID, notices=notices_in(directory))
-            case [(status, "missed")] if status in FAILING_STATUSES and code in GLOMERS_FAILED:
+            case [(status, "failed" | "undecided")] if status in FAILING_STATUSES and code in GLOMERS_FAILED:
                 outcome = Outcome(status, notices=notices_in(directory))
             case _:
                 outcome = self.error(directory, code)

@@ -4,6 +4,7 @@ import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
@@ -59,11 +60,7 @@ final class OneOutcomeTest {
         }
 
         ExitCode exitCode() {
-            return switch (this) {
-                case FAILED_ENGINE -> ExitCode.ENGINE_FAILED;
-                case BAD_LUCK -> ExitCode.MISSED;
-                default -> ExitCode.of(outcome);
-            };
+            return this == FAILED_ENGINE ? ExitCode.ENGINE_FAILED : ExitCode.of(outcome);
         }
     }
 
@@ -107,6 +104,40 @@ final class OneOutcomeTest {
 
     @ParameterizedTest
     @EnumSource
+    void csvSqlAndJsonHaveTheOutcome(Ending ending) {
+        write(ending);
+        String label = ending.outcome.label();
+
+        assertEquals(List.of(label), query("select outcome from cells where cell = 'b'"));
+        assertEquals(List.of(label.equals("passed") ? "2" : "1"), query("select " + label + " from runs"));
+        assertTrue(glomers("query", "--format=csv").out().contains(",b,b," + label + ","));
+        JsonNode tests = ArchiveAsJson.MAPPER.readTree(glomers("query", "--format=json").out());
+        assertEquals(label, tests.path(1).path("outcome").asString());
+    }
+
+    /** A run that has no end is read from its tests, and not from its table. */
+    @ParameterizedTest
+    @EnumSource(names = "NOT_RUN", mode = EnumSource.Mode.EXCLUDE)
+    void sqlHasTheOutcomeOfATableThatLacksTheColumn(Ending ending) throws IOException {
+        Path table = write(ending).resolve("cells.csv");
+        // Such a table may have had a parameter of that name.
+        Files.writeString(
+                table,
+                Files.readString(table)
+                        .replaceAll("(?m)^((?:[^,]*,){4})[^,]*,", "$1")
+                        .replaceFirst(",workload,", ",outcome,"));
+
+        assertEquals(
+                List.of(ending.outcome.label() + ",echo"),
+                query("select outcome, param_outcome from cells where cell = 'b'"));
+    }
+
+    private List<String> query(String sql) {
+        return glomers("query", sql, "--format=csv").out().lines().skip(1).toList();
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void onlyAPassedTestPassesInListsReportsAndJUnit(Ending ending) throws IOException {
         Path run = write(ending);
         boolean hasPassed = ending.outcome == Outcome.PASSED;
@@ -124,6 +155,7 @@ final class OneOutcomeTest {
                 listed.path("unfinished").intValue());
         String xml = Files.readString(junit);
         assertEquals(hasPassed, !xml.matches("(?s).*<(failure|error|skipped) .*"), xml);
+        assertEquals(ending == Ending.NOT_RUN, xml.contains("<skipped "), xml);
         assertFalse(xml.contains("<failure ") && ending.outcome != Outcome.FAILED, xml);
         assertEquals(hasPassed, Files.readAllLines(summary).get(0).contains(StatusMark.GOOD.sign()));
     }

@@ -112,6 +112,42 @@ final class OutcomeCasesIT {
     }
 
     @Test
+    void anUndecidedRunExitsLikeAnUndecidedTest() throws IOException {
+        String file = experiment("""
+                question: Does a test that is too short for its fault decide anything?
+                workload: unique-ids
+                node: unique-ids
+                options: {node-count: 3, time-limit: 1, nemesis: kill, nemesis-warmup: 60}
+                repeats: 2
+                """);
+
+        Printed run = Printed.by("run", file, "--fail-fast", "--jobs=1", "--engine=simulator", results());
+
+        assertEquals(ExitCode.NOT_JUDGED.code(), run.exitCode(), run::toString);
+        assertEquals(2, onlyRun().count(Outcome.UNDECIDED), run::toString);
+        Printed test = Printed.by("test", file, "--cell=repeat=1", "--format=json", results());
+        assertEquals(ExitCode.NOT_JUDGED.code(), test.exitCode(), test::toString);
+        assertEquals(
+                "undecided",
+                ArchiveAsJson.MAPPER.readTree(test.out()).path("outcome").asString());
+    }
+
+    @Test
+    void aTuningWhoseCandidatesAreUndecidedHasNotFailed() throws IOException {
+        String file = experiment("""
+                question: Which latency is cheapest?
+                workload: broadcast
+                node: {program: broadcast, args: {strategy: epoch}}
+                options: {node-count: 2, time-limit: 1, nemesis: kill, nemesis-warmup: 60}
+                tune: {max-latency: [500ms, 900ms]}
+                """);
+
+        Printed tuned = Printed.by("tune", file, "--trials=2", "--seeds=1", "--check=1", results());
+
+        assertEquals(ExitCode.NOT_JUDGED.code(), tuned.exitCode(), tuned::toString);
+    }
+
+    @Test
     void aShardWhoseSearchForRacesWasStoppedIsNotMerged() throws IOException, InterruptedException {
         needs(Need.VIRTUAL_TIME, Need.PYTHON);
         String file = experiment("""
@@ -127,6 +163,7 @@ final class OutcomeCasesIT {
         Run shard = onlyRun();
         assertEquals(CellStatus.VALID, shard.cells().get(0).status());
         assertEquals(Outcome.UNFINISHED, shard.outcome());
+        assertTrue(Files.readString(shard.directory().resolve("cells.csv")).contains(",unfinished,valid,"));
         assertTrue(screen.contains("--resume"), screen);
         Printed merged = Printed.by("merge", shard.directory().toString(), "--results=" + directory.resolve("merged"));
         assertEquals(ExitCode.NOT_JUDGED.code(), merged.exitCode(), merged::toString);

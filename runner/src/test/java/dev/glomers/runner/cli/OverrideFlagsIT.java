@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli;
 
+import dev.glomers.runner.archive.Outcome;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -64,6 +65,41 @@ final class OverrideFlagsIT {
         String again =
                 RerunCommands.of(cell, run.manifest(), run.directory()).get(0).glomers();
         assertTrue(again.contains("--time-limit 2s") && again.contains("--overtaking"), again);
+    }
+
+    @Test
+    void theUsersLimitIsJudgedUnderAnyFlagButQuick() throws IOException {
+        run(1, FLOOD, "--time-limit", "3");
+        assertEquals(Outcome.FAILED, newest().outcome());
+
+        run(0, FLOOD.replace("time-limit: 2", "time-limit: 6"), "--quick");
+    }
+
+    @Test
+    void aChallengesLimitUnderOtherConditionsLeavesTheTestUndecided() throws IOException {
+        String challenge = "{challenge: 3d, node: broadcast}";
+        String sentence = "cannot be judged, because this test has node-count 3 instead of 25";
+
+        // The second run reuses the result of the first.
+        for (int i = 0; i < 2; i++) {
+            Printed printed = run(4, challenge, "--node-count", "3", "--time-limit", "1");
+            assertTrue(printed.out().contains("? undecided"), printed::toString);
+            assertTrue(newest().cells().get(0).explanation().contains(sentence), printed::toString);
+        }
+
+        Run run = newest();
+        Path stored = Archive.cellFolder(run.directory(), run.cells().get(0).id());
+        Printed replayed = Printed.by("replay", stored.toString(), "--results=" + directory.resolve("results"));
+        assertEquals(4, replayed.exitCode(), replayed::toString);
+    }
+
+    @Test
+    void aFailureCountsBesideAChallengesLimitThatCannotBeJudged() throws IOException {
+        String challenge = "{challenge: 3d, node: broadcast, expectations: {ops: '> 5000'}}";
+
+        Printed printed = run(1, challenge, "--node-count", "3", "--time-limit", "1");
+
+        assertFalse(newest().cells().get(0).explanation().contains("cannot be judged"), printed::toString);
     }
 
     @Test

@@ -42,15 +42,13 @@ enum Reader {
             return report.contains("<testcase") && !NO_PASS.matcher(report).find();
         }
     },
-    /** A test that has not run may have no row, and one whose search was cut short has only a warning. */
+    /** A test that has not run may have no row. */
     CSV {
         @Override
         boolean seesPass(Outcome outcome, Path base, Glomers glomers) throws IOException {
             JsonNode manifest =
                     new ObjectMapper().readTree(outcome.run().orElseThrow().resolve("run.json"));
-            return outcome.rows().stream()
-                            .filter(row -> hasPassed(row) && "".equals(row.get("warnings")))
-                            .count()
+            return outcome.rows().stream().filter(Reader::hasPassed).count()
                     == manifest.path("plan").size();
         }
     },
@@ -106,6 +104,6 @@ enum Reader {
     }
 
     static boolean hasPassed(Map<String, String> row) {
-        return "met".equals(row.get("grade"));
+        return "passed".equals(row.get("outcome"));
     }
 }

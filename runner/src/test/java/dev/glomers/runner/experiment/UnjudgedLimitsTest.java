@@ -21,6 +21,15 @@ final class UnjudgedLimitsTest {
                 options: {time-limit: %s, rate: 10}
                 expectations: {msgs-per-op: "< 2", stable-latency.max: "< 1 s", lost-count: "= 0"}
                 """.formatted(seconds);
+        return read(text);
+    }
+
+    private static Cell flagged(Cell cell, Map<TestOption, String> flags) {
+        return new OptionOverrides(flags)
+                .applyTo(cell, false, new ChallengeLimits(Home.find().experiments()));
+    }
+
+    private static Cell read(String text) {
         ExperimentReader.ReadResult read =
                 new ExperimentReader(Home.find().experiments()).read(Path.of("cheap.yaml"), text);
         return assertInstanceOf(ExperimentReader.ReadResult.Accepted.class, read)
@@ -50,15 +59,40 @@ final class UnjudgedLimitsTest {
     }
 
     @Test
-    void otherFaultsAreOtherConditions() {
-        assertEquals(
-                List.of("lost-count", "verdict"), judged(cell(20).underConditions(Map.of(TestOption.NEMESIS, "kill"))));
+    void theUsersLimitsHoldUnderOtherConditions() {
+        assertEquals(ALL, judged(flagged(cell(20), Map.of(TestOption.NEMESIS, "kill"))));
+    }
+
+    @Test
+    void aChallengesLimitsOnCostsNeedItsConditionsAlsoUnderAnotherName() {
+        for (String text : List.of(
+                "{challenge: 3d, node: broadcast}", "{cases: [{name: mine, challenge: 3d}], node: broadcast}")) {
+            assertEquals(
+                    List.of("configuration", "verdict"), judged(flagged(read(text), Map.of(TestOption.RATE, "5"))));
+        }
+        Cell partitioned = read("{challenge: 3c, node: broadcast}");
+        assertEquals(judged(partitioned), judged(flagged(partitioned, Map.of(TestOption.RATE, "5"))));
+    }
+
+    @Test
+    void aLimitOnRecoveryCannotBeJudgedWithoutFaults() {
+        Cell cell = read("""
+                question: Does it recover?
+                workload: broadcast
+                node: broadcast
+                options: {nemesis: partition}
+                expectations: {recovers: "< 1 s"}
+                """);
+
+        assertEquals(List.of("configuration", "verdict"), judged(flagged(cell, Map.of(TestOption.NEMESIS, "none"))));
     }
 
     @Test
     void checksAndTheCellsOwnValuesAreNoOtherConditions() {
+        Cell challenge = read("{challenge: 3d, node: broadcast}");
         Map<TestOption, String> same =
-                Map.of(TestOption.STRICT, "true", TestOption.RATE, "10.0", TestOption.NEMESIS, "none");
-        assertEquals(ALL, judged(cell(20).underConditions(same)));
+                Map.of(TestOption.TOPOLOGY, "tree4", TestOption.RATE, "100.0", TestOption.NEMESIS, "none");
+
+        assertEquals(challenge.expectations(), flagged(challenge, same).expectations());
     }
 }

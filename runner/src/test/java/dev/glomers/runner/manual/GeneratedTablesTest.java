@@ -59,7 +59,7 @@ final class GeneratedTablesTest {
             case "node-protocol.md" -> workloads();
             case "options" -> options();
             case "statuses" -> meanings("status");
-            case "grades" -> meanings("grade");
+            case "outcomes" -> meanings("outcome");
             case "assumptions" -> meanings("assumption");
             case "exit codes" -> exitCodes(ExitCode.meanings());
             default ->

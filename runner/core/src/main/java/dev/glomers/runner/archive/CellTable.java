@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * columns, so the header is known before the first cell ends.
  */
 public final class CellTable {
+    public static final String OUTCOME = "outcome";
+
     static final String REUSED_FROM = "reused-from";
 
     private static final List<Column> FIRST = List.of(
@@ -25,6 +27,7 @@ public final class CellTable {
             new Column("run-id", (run, cell) -> run.runId()),
             new Column("cell", (run, cell) -> cell.id()),
             new Column("name", (run, cell) -> cell.name()),
+            new Column(OUTCOME, (run, cell) -> cell.outcome().label()),
             new Column("status", (run, cell) -> cell.status().label()),
             new Column(
                     "verdict",
@@ -126,6 +129,7 @@ public final class CellTable {
         RunManifest manifest = run.manifest();
         return run.cells().stream()
                 .map(cell -> ArchiveJson.tree(cell)
+                        .put(OUTCOME, cell.outcome().label())
                         .put("experiment", manifest.experiment())
                         .put("runId", manifest.runId())
                         .put("question", manifest.question())

@@ -9,9 +9,9 @@ import java.util.Set;
 /**
  * What a test, a configuration, a run or a hunt amounts to. Exit codes, screens, reports and comparisons all ask this
  * type, because a status and a grade alone mislead: a valid test may still owe its search for races, and an unknown one
- * may have had bad luck or a dead node. It is derived, and not stored, so that earlier archives have it too.
+ * may have had bad luck or a dead node. It is derived from the record, so that earlier archives have it too.
  *
- * <p>The worst constant comes last.
+ * <p>The worst constant comes last. outcomes.txt describes each constant for users.
  */
 public enum Outcome implements Labeled {
     PASSED,
@@ -20,6 +20,18 @@ public enum Outcome implements Labeled {
     /** Work is left, which {@code --resume} does. */
     UNFINISHED,
     FAILED;
+
+    /** The miss of a test with a limit that a flag has made meaningless. */
+    public static final ExpectationResult OTHER_CONFIGURATION =
+            new ExpectationResult("configuration", "as written", "changed", false);
+
+    /** The miss with which early releases stored a valid test whose history had too little to judge. */
+    private static final ExpectationResult NO_EVIDENCE =
+            new ExpectationResult("evidence", "complete", "missing", false);
+
+    /** These misses say that something is unknown, and not that the nodes went wrong. */
+    private static final List<ExpectationResult> UNPROVEN =
+            List.of(ReplayRecord.NO_SECOND_RUN, OTHER_CONFIGURATION, NO_EVIDENCE);
 
     /**
      * The outcome of a test that has been through all of its steps. Without expectations, it passes if it is valid.
@@ -47,7 +59,7 @@ public enum Outcome implements Labeled {
         List<ExpectationResult> misses =
                 expectations.stream().filter(each -> !each.met()).toList();
         if (!isInconclusive) {
-            return misses.equals(List.of(ReplayRecord.NO_SECOND_RUN)) ? UNDECIDED : FAILED;
+            return !misses.isEmpty() && UNPROVEN.containsAll(misses) ? UNDECIDED : FAILED;
         }
         boolean isAnyProven = misses.stream()
                 .anyMatch(miss -> measured.contains(miss.metric()) || miss.equals(ReplayRecord.OTHER_SECOND_RUN));

@@ -21,12 +21,13 @@ import org.jspecify.annotations.Nullable;
  * A run as read from {@code cells.csv}, since opening each {@code cell.json} of a large archive takes too long. Long
  * texts are cut, and the rows are in any order.
  *
- * @param opened by their ids, the records of the tests whose rows do not settle their {@link Outcome}
+ * @param opened by their ids, the records of the tests whose status and grade do not settle their {@link Outcome}
  */
 public record RunTable(
         RunSummary summary, List<String> columns, List<String[]> rows, Supplier<Map<String, CellRecord>> opened) {
-    /** Stored tables may lack these columns, because their tests have no such values. Any other gap is damage. */
+    /** Stored tables may lack these columns, which later releases added. Any other gap is damage. */
     private static final List<String> NOT_IN_OLD_TABLES = List.of(
+            CellTable.OUTCOME,
             "maelstrom-verdict",
             "fault-effects",
             CellTable.REUSED_FROM,
@@ -113,8 +114,17 @@ public record RunTable(
 
     /** The outcome of the test in this row. */
     public Outcome outcome(String[] row) {
+        if (hasOutcomes()) {
+            return Labeled.parse(row[index(CellTable.OUTCOME)], Outcome.UNDECIDED);
+        }
         CellRecord record = opened.get().get(row[index("cell")]);
         return record != null ? record.outcome() : outcomeByColumns(status(row), grade(row));
+    }
+
+    /** Tables of earlier releases lack the column. They may have a parameter of that name, which follows the status. */
+    private boolean hasOutcomes() {
+        int index = index(CellTable.OUTCOME);
+        return 0 <= index && index < index("status");
     }
 
     public CellStatus status(String[] row) {
@@ -169,7 +179,8 @@ public record RunTable(
         SortedMap<String, Integer> indexes = new TreeMap<>();
         for (int index = 0; index < columns.size(); index++) {
             String column = columns.get(index);
-            if (!CellTable.OURS.contains(column)) {
+            boolean isOurs = column.equals(CellTable.OUTCOME) ? hasOutcomes() : CellTable.OURS.contains(column);
+            if (!isOurs) {
                 indexes.put(column.startsWith("param:") ? column.substring("param:".length()) : column, index);
             }
         }

@@ -43,7 +43,7 @@ import java.util.stream.Stream;
  *
  * @param experiment the absolute path of the file that describes the cell
  * @param notes sentences that say how the cell differs from the test that its name promises
- * @param unjudged the limits that {@link #underConditions} has taken out of the expectations
+ * @param unjudged the limits that {@link #quick} has taken out of the expectations
  * @param sharedSeed present if the cell shares its seed with the other settings of a matrix
  */
 public record Cell(
@@ -188,7 +188,15 @@ public record Cell(
 
     /** A shorter test, for quick answers while somebody writes a node. Faults come more often, so that it has some. */
     public Cell quick() {
-        return underConditions(quickOptions());
+        return quick(quickOptions());
+    }
+
+    /** A {@link #quick} test with these options. It skips the limits that depend on its conditions. */
+    Cell quick(Map<TestOption, String> values) {
+        UnjudgedLimits skipped = UnjudgedLimits.ofQuickTest(expectations, parameters, values);
+        return copy(
+                underConditions(values, skipped.removedFrom(expectations)),
+                set(Cell::unjudged).to(skipped));
     }
 
     /** The options that {@link #quick} changes. */
@@ -203,14 +211,13 @@ public record Cell(
         return changed;
     }
 
-    /** The cell with options from the command line. Its limits and its published records only fit its own conditions. */
-    public Cell underConditions(Map<TestOption, String> values) {
-        UnjudgedLimits left = UnjudgedLimits.of(expectations, parameters, values);
+    /** The cell with options from the command line. Its published records only fit its own conditions. */
+    Cell underConditions(Map<TestOption, String> values, List<Expectation> expected) {
+        boolean isChanged = !UnjudgedLimits.changes(parameters, values).isEmpty();
         return copy(
                 withOptions(values),
-                set(Cell::expectations).to(left.removedFrom(expectations)),
-                set(Cell::records).to(left.changes().isEmpty() ? records : List.of()),
-                set(Cell::unjudged).to(left));
+                set(Cell::expectations).to(expected),
+                set(Cell::records).to(isChanged ? List.of() : records));
     }
 
     /** The cell with other values of some options. It keeps its id. */

@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 public record ChallengeCase(String name, Yaml.Mapping entries) {
     public static final String KEY = "challenge";
 
-    private static final String FILE = "gossip-glomers.yaml";
+    static final String FILE = "gossip-glomers.yaml";
     private static final String ALL = "all";
     private static final Pattern NAME = Pattern.compile("[0-9][A-Za-z-]*|" + ALL);
     private static final Map<String, List<String>> IDS_BY_WORKLOAD = Map.of(

@@ -1,5 +1,6 @@
 package dev.glomers.runner.experiment;
 
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.runner.archive.CellRecord.ExpectationResult;
 import dev.glomers.runner.archive.CellStatus;
@@ -17,8 +18,11 @@ public sealed interface Expectation {
 
     ExpectationResult check(CellStatus status, SortedMap<String, Double> metrics);
 
-    /** The expectation that an archived cell was graded by; empty if it is neither a verdict nor a limit. */
+    /** The expectation that an archived cell was graded by; empty if no experiment or flag sets it. */
     static Optional<Expectation> of(ExpectationResult result) {
+        if (result.equals(Outcome.OTHER_CONFIGURATION)) {
+            return Optional.of(new Unjudged("Some limits cannot be judged, because flags have changed this test."));
+        }
         if (result.metric().equals(Verdict.KEY)) {
             String label = result.expected().split(ExpectationResult.BEFORE_FAILURE, -1)[0];
             return Stream.of(CellStatus.values())
@@ -59,6 +63,23 @@ public sealed interface Expectation {
         @Override
         public ExpectationResult check(CellStatus status, SortedMap<String, Double> metrics) {
             return new ExpectationResult(KEY, describe(expected, failures), status.label(), status == expected);
+        }
+    }
+
+    /**
+     * Stands for limits that a flag has made meaningless. No test meets it, and it leaves a test undecided.
+     *
+     * @param why a sentence that names the limits and the flags
+     */
+    record Unjudged(String why) implements Expectation {
+        @Override
+        public String metric() {
+            return Outcome.OTHER_CONFIGURATION.metric();
+        }
+
+        @Override
+        public ExpectationResult check(CellStatus status, SortedMap<String, Double> metrics) {
+            return Outcome.OTHER_CONFIGURATION;
         }
     }
 

@@ -26,9 +26,10 @@ public record OptionOverrides(Map<TestOption, String> values) {
     }
 
     /** @param isQuick whether the options of {@link Cell#quick} apply too, where these do not replace them */
-    public Cell applyTo(Cell cell, boolean isQuick) {
+    public Cell applyTo(Cell cell, boolean isQuick, ChallengeLimits challenges) {
+        Map<TestOption, String> quick = isQuick ? cell.withOptions(values).quickOptions() : Map.of();
         Map<TestOption, String> all = new EnumMap<>(TestOption.class);
-        all.putAll(isQuick ? cell.withOptions(values).quickOptions() : Map.of());
+        all.putAll(quick);
         all.putAll(values);
         // A value that the cell already has must not change its spelling, on which its seed may depend.
         all.entrySet()
@@ -41,7 +42,8 @@ public record OptionOverrides(Map<TestOption, String> values) {
         Cell withAll = cell.withOptions(all);
         Map<TestOption, String> conditions = new EnumMap<>(all);
         conditions.keySet().removeIf(option -> IdleOptions.isIdle(option, withAll));
-        Cell changed = cell.underConditions(conditions).withOptions(all);
+        Cell judged = quick.isEmpty() ? withLimits(cell, conditions, challenges) : cell.quick(conditions);
+        Cell changed = judged.withOptions(all);
         if (!changes(cell)) {
             return changed;
         }
@@ -50,6 +52,12 @@ public record OptionOverrides(Map<TestOption, String> values) {
                 ChallengeCase.isChallenge(cell)
                         ? ChallengeCase.note(reason)
                         : "This test differs from its experiment, because " + reason + ".");
+    }
+
+    private static Cell withLimits(Cell cell, Map<TestOption, String> conditions, ChallengeLimits challenges) {
+        UnjudgedLimits unjudged = UnjudgedLimits.ofFlags(
+                cell.expectations(), challenges.of(cell.name(), cell.parameters()), cell.parameters(), conditions);
+        return cell.underConditions(conditions, unjudged.replacedIn(cell.expectations()));
     }
 
     public boolean changes(Cell cell) {

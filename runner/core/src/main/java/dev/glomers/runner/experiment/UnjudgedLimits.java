@@ -1,5 +1,6 @@
 package dev.glomers.runner.experiment;
 
+import java.util.function.Predicate;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.runner.archive.Metric;
 import java.util.ArrayList;
@@ -8,7 +9,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The limits of a cell that do not apply to a test, because the command line has changed its conditions. For example, a
+ * The limits of a cell that are not judged, because the command line has changed its conditions. For example, a
  * shorter test has fewer ops but the same wait before its final reads, and so needs more messages per op.
  *
  * @param changes how the test differs from its cell: {@code time-limit 5 instead of 20}
@@ -21,11 +22,44 @@ public record UnjudgedLimits(List<Expectation> limits, List<String> changes) {
             List.of(TestOption.CONSISTENCY_MODELS, TestOption.STRICT, TestOption.AVAILABILITY, TestOption.TOPOLOGY);
 
     /**
+     * The limits that {@code --quick} skips: all that depend on the conditions.
+     *
      * @param parameters the values of the cell for which the expectations were written
      * @param values the options that the command line has set
      */
-    public static UnjudgedLimits of(
+    static UnjudgedLimits ofQuickTest(
             List<Expectation> expectations, Map<String, String> parameters, Map<TestOption, String> values) {
+        return of(expectations, UnjudgedLimits::dependsOnConditions, changes(parameters, values));
+    }
+
+    /**
+     * The limits that other flags make meaningless: those that a challenge sets for its own conditions, and those on
+     * the effects of faults in a test without any. All other limits are the user's, and hold under any flag.
+     */
+    public static UnjudgedLimits ofFlags(
+            List<Expectation> expectations,
+            List<Expectation> ofChallenge,
+            Map<String, String> parameters,
+            Map<TestOption, String> values) {
+        boolean hasNoFaults = "none".equals(values.get(TestOption.NEMESIS));
+        Predicate<Expectation> needsFaults =
+                each -> each instanceof Expectation.Figure limit && limit.of().needsFaults();
+        return of(
+                expectations,
+                each -> (ofChallenge.contains(each) && dependsOnConditions(each))
+                        || (hasNoFaults && needsFaults.test(each)),
+                changes(parameters, values));
+    }
+
+    private static UnjudgedLimits of(
+            List<Expectation> expectations, Predicate<Expectation> isUnjudged, List<String> changes) {
+        return changes.isEmpty()
+                ? NONE
+                : new UnjudgedLimits(expectations.stream().filter(isUnjudged).toList(), changes);
+    }
+
+    /** How these options change the conditions of a cell with these parameters. */
+    static List<String> changes(Map<String, String> parameters, Map<TestOption, String> values) {
         List<String> changes = new ArrayList<>();
         for (TestOption option : TestOption.values()) {
             if (values.containsKey(option)
@@ -39,10 +73,7 @@ public record UnjudgedLimits(List<Expectation> limits, List<String> changes) {
                 }
             }
         }
-        List<Expectation> limits = expectations.stream()
-                .filter(UnjudgedLimits::dependsOnConditions)
-                .toList();
-        return changes.isEmpty() ? NONE : new UnjudgedLimits(limits, changes);
+        return changes;
     }
 
     /** A node that must lose or duplicate nothing must not do so in another test either. */
@@ -55,18 +86,28 @@ public record UnjudgedLimits(List<Expectation> limits, List<String> changes) {
         return !(countsErrors && allowsOnlyZero);
     }
 
-    /** Returns the expectations that still apply. */
-    public List<Expectation> removedFrom(List<Expectation> expectations) {
+    /** Returns the expectations without these limits. */
+    List<Expectation> removedFrom(List<Expectation> expectations) {
         return expectations.stream().filter(each -> !limits.contains(each)).toList();
     }
 
-    /** A sentence that names the limits and the changes; none if all limits are judged. */
-    public List<String> warnings() {
-        if (limits.isEmpty()) {
-            return List.of();
+    /** Returns the expectations with one in place of these limits, which leaves the test undecided. */
+    public List<Expectation> replacedIn(List<Expectation> expectations) {
+        List<Expectation> replaced = new ArrayList<>(removedFrom(expectations));
+        if (!limits.isEmpty()) {
+            replaced.add(new Expectation.Unjudged(sentence("cannot be judged")));
         }
+        return replaced;
+    }
+
+    /** A sentence that names the limits that {@code --quick} has skipped, if there are any. */
+    List<String> warnings() {
+        return limits.isEmpty() ? List.of() : List.of(sentence(limits.size() == 1 ? "is not judged" : "are not judged"));
+    }
+
+    private String sentence(String predicate) {
         String metrics = limits.stream().map(Expectation::metric).collect(Collectors.joining(", "));
-        return List.of((limits.size() == 1 ? "The limit on " + metrics + " is" : "The limits on " + metrics + " are")
-                + " not judged, because this test has " + String.join(", and ", changes) + ".");
+        return (limits.size() == 1 ? "The limit on " : "The limits on ") + metrics + " " + predicate
+                + ", because this test has " + String.join(", and ", changes) + ".";
     }
 }

@@ -1,5 +1,6 @@
 package dev.glomers.runner.report;
 
+import dev.glomers.runner.archive.Outcome;
 import static java.util.stream.Collectors.joining;
 
 import dev.glomers.bench.process.program.Launchers;
@@ -163,7 +164,11 @@ public record CellPage(
                         + (cell.status() == CellStatus.VALID
                                 ? " All expectations are met."
                                 : " The experiment expects this failure.");
-            case MISSED -> verdict + " Some expectations are missed.";
+            case MISSED ->
+                verdict
+                        + (cell.outcome() == Outcome.UNDECIDED
+                                ? " The test is undecided."
+                                : " Some expectations are missed.");
             case DISTURBED ->
                 verdict + (cell.status() == CellStatus.VALID ? " Some limits are" : " That is")
                         + " not judged: other programs kept the machine busy.";

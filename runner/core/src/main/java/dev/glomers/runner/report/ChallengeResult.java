@@ -85,7 +85,8 @@ public record ChallengeResult(
         if (cell.outcome() == Outcome.PASSED) {
             return "passed";
         }
-        return cell.grade() == Grade.DISTURBED || StatusMark.of(cell) == StatusMark.UNFINISHED
+        boolean isOpen = cell.status() == CellStatus.VALID && !cell.outcome().isDecided();
+        return isOpen || cell.grade() == Grade.DISTURBED
                 ? "not-judged"
                 : cell.status() == CellStatus.VALID ? "missed" : cell.status().label();
     }

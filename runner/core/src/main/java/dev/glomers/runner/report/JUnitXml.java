@@ -1,5 +1,6 @@
 package dev.glomers.runner.report;
 
+import dev.glomers.runner.archive.CellStatus;
 import static java.util.stream.Collectors.joining;
 
 import dev.glomers.bench.support.PrivatePaths;
@@ -19,8 +20,8 @@ import java.util.List;
 
 /**
  * A run in JUnit's XML format, which every CI can show. The experiment is a suite, and each cell is a test. A failed
- * test is a failure, or an error if it has no verdict. A test that did not run, has no node or was disturbed is skipped.
- * Any other that is undecided or unfinished is an error, since CI systems pass a suite with skipped tests.
+ * test is a failure, or an error if it has no verdict. A test that did not run or has no node is skipped. Any other
+ * that is undecided or unfinished is an error, since CI systems pass a suite with skipped tests.
  *
  * @see <a href="https://github.com/testmoapp/junitxml">the elements and attributes that tools read</a>
  */
@@ -75,7 +76,7 @@ public record JUnitXml(Run run, Markup xml) {
         return switch (cell.outcome()) {
             case PASSED -> "";
             case FAILED -> mark == StatusMark.BROKEN || mark == StatusMark.UNBUILT ? "error" : "failure";
-            case UNDECIDED, UNFINISHED -> mark.isAbsent() || cell.grade() == Grade.DISTURBED ? "skipped" : "error";
+            case UNDECIDED, UNFINISHED -> mark.isAbsent() ? "skipped" : "error";
         };
     }
 
@@ -89,13 +90,13 @@ public record JUnitXml(Run run, Markup xml) {
         StatusMark mark = StatusMark.of(cell);
         String result = result(cell);
         if (result.equals("skipped")) {
-            String busy = "not judged, because other programs kept the machine busy: ";
-            xml.add("<skipped message=\"$\"/>", mark.isAbsent() ? mark.meaning() : busy + misses);
+            xml.add("<skipped message=\"$\"/>", mark.meaning());
         } else if (!result.isEmpty()) {
-            String status = mark == StatusMark.UNFINISHED
-                    ? cell.outcome().label()
-                    : cell.status().label();
-            xml.add("<$ type=\"$\" message=\"$\">", result, status, misses.isEmpty() ? status : misses)
+            boolean isOpen = cell.status() == CellStatus.VALID && !cell.outcome().isDecided();
+            String type = isOpen ? cell.outcome().label() : cell.status().label();
+            String excuse =
+                    cell.grade() == Grade.DISTURBED ? "not judged, because other programs kept the machine busy: " : "";
+            xml.add("<$ type=\"$\" message=\"$\">", result, type, misses.isEmpty() ? type : excuse + misses)
                     .add("$</$>", cell.explanation(), result);
         }
         if (!cell.warnings().isEmpty()) {

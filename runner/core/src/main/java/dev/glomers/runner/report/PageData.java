@@ -99,7 +99,7 @@ record PageData(Variation variation, CellAddresses addresses, int longestText, M
         columns.put("page", each(cell -> addresses.hasPage(cell) ? 1 : 0));
         columns.put("mark", each(cell -> StatusMark.of(cell).ordinal()));
         columns.put("status", each(cell -> cell.status().ordinal()));
-        columns.put("grade", each(cell -> word(cell.grade().label())));
+        columns.put("outcome", each(cell -> word(cell.outcome().label())));
         columns.put(
                 "values",
                 parameters.stream()

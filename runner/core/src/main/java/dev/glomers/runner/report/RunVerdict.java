@@ -98,11 +98,15 @@ public record RunVerdict(List<Test> tests) {
         long all = count(it -> it.status() == status);
         String predicate = predicate(status, all);
         if (status == CellStatus.VALID) {
-            long missed = count(it -> it.status() == status && it.grade() == Grade.MISSED);
+            long missed = count(it -> it.status() == status && it.outcome() == Outcome.FAILED);
+            long undecided = count(it -> it.status() == status && it.outcome() == Outcome.UNDECIDED);
             long unfinished = count(it -> it.status() == status && it.outcome() == Outcome.UNFINISHED);
             List<String> limits = new ArrayList<>();
             if (missed > 0) {
                 limits.add(some(missed, all) + (missed == 1 ? "misses" : "miss") + " an expectation");
+            }
+            if (undecided > 0) {
+                limits.add(some(undecided, all) + (undecided == 1 ? "is" : "are") + " undecided");
             }
             if (unfinished > 0) {
                 limits.add(some(unfinished, all) + (unfinished == 1 ? "is" : "are") + " unfinished");

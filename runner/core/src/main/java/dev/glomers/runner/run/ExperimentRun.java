@@ -1,5 +1,6 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.bench.process.os.ProcessCpu;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellDetail;
@@ -50,7 +51,8 @@ public final class ExperimentRun {
             if (options.isFailFast()
                     && event instanceof RunEvent.CellEnded ended
                     && ended.retryReason().isEmpty()
-                    && ended.grade() == Grade.MISSED) {
+                    && ended.grade() == Grade.MISSED
+                    && ended.outcome() == Outcome.FAILED) {
                 stop();
             }
         };

@@ -1,5 +1,6 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.runner.archive.Metric;
 import dev.glomers.bench.explain.Cost;
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.process.load.MachineLoad;
@@ -93,7 +94,8 @@ public record Grading(CellResult result, List<ExpectationResult> results, Grade 
 
     private static Grade grade(List<ExpectationResult> results, CellResult result, boolean isExcused) {
         Grade grade = gradeOf(results);
-        boolean isDisturbed = grade == Grade.MISSED && isExcused && (!hasWrongStatus(results) || result.isLateStart());
+        boolean hasExcusableMiss = hasWrongStatus(results) ? result.isLateStart() : missesLimit(results);
+        boolean isDisturbed = isExcused && hasExcusableMiss;
         return isDisturbed ? Grade.DISTURBED : grade;
     }
 
@@ -112,6 +114,16 @@ public record Grading(CellResult result, List<ExpectationResult> results, Grade 
 
     private static boolean hasWrongStatus(List<ExpectationResult> results) {
         return results.stream().anyMatch(each -> !each.met() && each.metric().equals(Expectation.Verdict.KEY));
+    }
+
+    /** Whether the test has missed a limit on a metric. */
+    boolean missesLimit() {
+        return missesLimit(results);
+    }
+
+    private static boolean missesLimit(List<ExpectationResult> results) {
+        return results.stream()
+                .anyMatch(each -> !each.met() && Metric.of(each.metric()).isPresent());
     }
 
     /** The same outcome as the test's record has, unless a further step is left unfinished. */

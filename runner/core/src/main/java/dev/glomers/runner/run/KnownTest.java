@@ -88,9 +88,10 @@ record KnownTest(String record, Grounds grounds, Files files) {
         List<ExpectationResult> results = new ArrayList<>();
         boolean missesLimit = false;
         for (Expectation expectation : cell.expectations()) {
-            boolean isLimit = expectation instanceof Expectation.Figure;
-            ExpectationResult result = isLimit ? expectation.check(stored.status(), stored.metrics()) : verdicts.next();
-            missesLimit |= isLimit && !result.met();
+            ExpectationResult result = expectation instanceof Expectation.Verdict
+                    ? verdicts.next()
+                    : expectation.check(stored.status(), stored.metrics());
+            missesLimit |= expectation instanceof Expectation.Figure && !result.met();
             results.add(result);
         }
         List<String> misses = new Misses(cell.expectations(), results, stored.status(), stored::metrics)

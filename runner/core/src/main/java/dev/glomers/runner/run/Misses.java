@@ -30,7 +30,7 @@ record Misses(
     /** The missed expectations that have a value, and that the result's own explanations do not cover. */
     List<Expectation> measured() {
         return missed().stream()
-                .filter(each -> !lacksValue(each) && !isExplained(each))
+                .filter(each -> !(each instanceof Expectation.Unjudged) && !lacksValue(each) && !isExplained(each))
                 .toList();
     }
 
@@ -69,6 +69,10 @@ record Misses(
         missing.forEach((why, names) ->
                 sentences.add((names.size() == 1 ? "There is no value for " : "There are no values for ")
                         + Enumeration.and(names) + " because " + why + "."));
+        // Beside a failure, it no longer matters that a limit is not judged.
+        if (missed().size() == 1 && missed().get(0) instanceof Expectation.Unjudged unjudged) {
+            sentences.add(unjudged.why());
+        }
         costs.stream()
                 .filter(cost -> status == CellStatus.VALID && missed().stream().anyMatch(each -> explains(cost, each)))
                 .forEach(cost -> sentences.add(cost.text()));

@@ -90,7 +90,7 @@ public sealed interface RunEvent {
             @JsonIgnore String retryReason,
             @JsonIgnore String shown,
             @JsonIgnore boolean isUnanswered,
-            @JsonIgnore Outcome outcome,
+            Outcome outcome,
             @JsonIgnore boolean isReused,
             String cell,
             CellStatus status,
@@ -123,11 +123,12 @@ public sealed interface RunEvent {
         }
     }
 
-    record RunEnded(boolean stopped, long met, long missed, long disturbed, long notRun, String report)
+    record RunEnded(boolean stopped, Outcome outcome, long met, long missed, long disturbed, long notRun, String report)
             implements RunEvent {
         public RunEnded(Run run, boolean stopped) {
             this(
                     stopped,
+                    run.outcome(),
                     run.met(),
                     count(run, cell -> cell.grade() == Grade.MISSED),
                     count(run, cell -> cell.grade() == Grade.DISTURBED),

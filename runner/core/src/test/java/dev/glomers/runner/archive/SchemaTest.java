@@ -135,7 +135,7 @@ final class SchemaTest {
     }
 
     @Test
-    void aValidTestOfTheFirstSchemaThatLackedEvidenceIsUndecided() throws IOException {
+    void aValidTestOfTheFirstSchemaThatLackedEvidenceKeepsItsVerdictAndIsUndecided() throws IOException {
         Path run = runOf(SampleCells.cell("a"));
         Path file = run.resolve("cells/a/cell.json");
         ObjectNode cell = (ObjectNode) Json.parse(Files.readString(file));
@@ -149,7 +149,7 @@ final class SchemaTest {
                 .put("met", false);
         Files.writeString(file, cell.toString());
 
-        assertEquals(CellStatus.UNKNOWN, Archive.readCell(file).status());
+        assertEquals(CellStatus.VALID, Archive.readCell(file).status());
         assertEquals(Outcome.UNDECIDED, Archive.readCell(file).outcome());
     }
 

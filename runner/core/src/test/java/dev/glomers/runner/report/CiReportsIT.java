@@ -72,7 +72,7 @@ final class CiReportsIT {
         Element suite = suite(oneOfEach());
         assertEquals("trial", suite.getAttribute("name"));
         assertEquals(
-                "6 tests, 2 failures, 1 errors, 2 skipped",
+                "6 tests, 2 failures, 2 errors, 1 skipped",
                 "%s tests, %s failures, %s errors, %s skipped"
                         .formatted(
                                 suite.getAttribute("tests"),
@@ -99,7 +99,7 @@ final class CiReportsIT {
             slow: failure (stable-latency.max is 2,140 ms, expected < 2 s: 7 % above)
             wrong: failure (verdict is invalid, expected valid)
             broken: error (verdict is crashed, expected valid)
-            busy: skipped (not judged, because other programs kept the machine busy: stable-latency.max is 2,140 ms, expected < 2 s: 7 % above)
+            busy: error (not judged, because other programs kept the machine busy: stable-latency.max is 2,140 ms, expected < 2 s: 7 % above)
             absent: skipped (not run)
             """, outcomes.toString());
         assertTrue(suite.getTextContent().contains("Lost 1 element: 17 <b>&\uFFFD"), suite.getTextContent());
@@ -118,7 +118,7 @@ final class CiReportsIT {
         Reports.writeSummary(Variation.of(oneOfEach()), file);
         assertEquals(
                 """
-                ### ✗ trial: Of 6 tests, 1 is invalid, 1 crashed, 1 was not run, and 3 are valid, but 1 of them misses an expectation.
+                ### ✗ trial: Of 6 tests, 1 is invalid, 1 crashed, 1 was not run, and 3 are valid, but 1 of them misses an expectation, and 1 of them is undecided.
 
                 Does it hold?
 

@@ -39,6 +39,9 @@ public final class ArchiveAsJson {
                 .put("met", run.met())
                 .put("missed", run.count("grade", Grade.MISSED.label()))
                 .put("notRun", run.count("status", CellStatus.NOT_RUN.label()))
+                .put("passed", run.count(Outcome.PASSED))
+                .put("failed", run.count(Outcome.FAILED))
+                .put("undecided", run.count(Outcome.UNDECIDED))
                 .put("unfinished", run.count(Outcome.UNFINISHED));
     }
 

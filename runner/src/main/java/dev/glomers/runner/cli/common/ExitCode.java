@@ -1,7 +1,6 @@
 package dev.glomers.runner.cli.common;
 
 import dev.glomers.runner.archive.CellRecord;
-import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.Run;
@@ -14,7 +13,7 @@ public enum ExitCode {
     MET(0, "The command succeeded, and everything that it judged has passed."),
     MISSED(
             1,
-            "A test failed or missed its expectations, a history is invalid, a hunt found a new"
+            "A test failed, a history is invalid, a hunt found a new"
                     + " failure, or a comparison with a threshold found a regression."),
     BAD_INPUT(2, "The command line or an input file is wrong."),
     ENGINE_FAILED(
@@ -24,8 +23,8 @@ public enum ExitCode {
     NOT_JUDGED(
             4,
             "Something was not decided: a test is undecided or unfinished, a history has no verdict, a hunt left a"
-                    + " configuration or a fault untested, a test that should be shrunk does not fail, or a comparison with a"
-                    + " threshold lacks results."),
+                    + " configuration or a fault untested, a test that should be shrunk does not fail, a bisection"
+                    + " left several commits, or a comparison with a threshold lacks results."),
     INTERRUPTED(130, "Ctrl-C stopped the command. The report of a run covers the finished tests."),
     TERMINATED(143, "SIGTERM stopped the command. The report of a run covers the finished tests.");
 
@@ -62,8 +61,7 @@ public enum ExitCode {
         if (run.cells().stream().anyMatch(CellRecord::hasEngineFailed)) {
             return ENGINE_FAILED;
         }
-        // Scripts rely on this code for any missed expectation, also that of an undecided test.
-        return run.cells().stream().anyMatch(cell -> cell.grade() == Grade.MISSED) ? MISSED : of(run.outcome());
+        return of(run.outcome());
     }
 
     public static ExitCode of(Outcome outcome) {

@@ -1,12 +1,12 @@
 package dev.glomers.runner.cli.help;
 
+import dev.glomers.runner.archive.Outcome;
 import static dev.glomers.runner.cli.help.Markup.item;
 import static dev.glomers.runner.cli.help.Markup.paragraph;
 
 import dev.glomers.checkers.text.WordTable;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning;
-import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Labeled;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.query.ArchiveIndex;
@@ -20,11 +20,11 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The entries of the names in results: metrics, statuses, grades, warnings, SQL tables and exit codes. */
+/** The entries of the names in results: metrics, outcomes, statuses, warnings, SQL tables and exit codes. */
 public final class ResultEntries {
     private static final Section METRICS = new Section(Topic.METRICS, "metric", "metric", "Metrics");
     private static final Section STATUSES = new Section(Topic.STATUSES, "status", "status of a test", "Statuses");
-    private static final Section GRADES = new Section(Topic.STATUSES, "grade", "grade of a test", "Grades");
+    private static final Section OUTCOMES = new Section(Topic.STATUSES, "outcome", "outcome of a test", "Outcomes");
     private static final Section WARNINGS = new Section(Topic.WARNINGS, "warning", "warning", "Warnings");
     private static final Section TABLES = new Section(Topic.SQL, "sql", "table of glomers query", "SQL tables");
     private static final Section EXIT_CODES = new Section(Topic.EXIT_CODES, "exit-code", "exit code", "Exit codes");
@@ -38,7 +38,7 @@ public final class ResultEntries {
         List<HelpEntry> entries = new ArrayList<>();
         Stream.of(Metric.values()).forEach(metric -> entries.add(ofMetric(metric)));
         entries.addAll(described(STATUSES, "statuses.txt", CellStatus.values()));
-        entries.addAll(described(GRADES, "grades.txt", Grade.values()));
+        entries.addAll(described(OUTCOMES, "outcomes.txt", Outcome.values()));
         entries.addAll(described(WARNINGS, "warnings.txt", CellWarning.Kind.values()));
         VIEW.matcher(WordTable.text(ArchiveIndex.class, "views.sql"))
                 .results()

@@ -1,5 +1,7 @@
 package dev.glomers.runner.cli.run;
 
+import dev.glomers.runner.experiment.ChallengeLimits;
+import dev.glomers.runner.cli.common.Home;
 import dev.glomers.bench.input.InvalidTestException;
 import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.TestOption;
@@ -38,8 +40,10 @@ record OverrideFlags(OptionOverrides overrides, boolean isQuick) {
             cells = selectInMatrix(cells, flag.getKey(), flag.getValue());
         }
         boolean isChanged = cells.stream().anyMatch(overrides::changes);
-        List<Cell> changed =
-                cells.stream().map(cell -> overrides.applyTo(cell, isQuick)).toList();
+        ChallengeLimits challenges = new ChallengeLimits(Home.find().experiments());
+        List<Cell> changed = cells.stream()
+                .map(cell -> overrides.applyTo(cell, isQuick, challenges))
+                .toList();
         if (!overrides.values().isEmpty()) {
             changed.forEach(this::check);
         }

@@ -513,7 +513,6 @@ public final class RunCommand extends ArchiveCommand {
             terminal().println("All runs: " + index);
         }
         screen.printNextStep();
-        ExitCode exitCode = ExitCode.of(run);
-        return isStopped && exitCode != ExitCode.ENGINE_FAILED ? ExitCode.MISSED : exitCode;
+        return ExitCode.of(run);
     }
 }

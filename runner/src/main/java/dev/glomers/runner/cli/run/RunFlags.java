@@ -37,7 +37,7 @@ final class RunFlags {
     @Option(names = "--no-pack", description = "Keep all files of all tests, uncompressed.")
     private boolean leavesStores;
 
-    @Option(names = "--fail-fast", description = "Stop the run at the first test that misses its expectations.")
+    @Option(names = "--fail-fast", description = "Stop the run at the first test that fails.")
     private boolean isFailFast;
 
     @Option(

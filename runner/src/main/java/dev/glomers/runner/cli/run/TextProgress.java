@@ -101,7 +101,7 @@ final class TextProgress implements ProgressOption.Progress {
         running.remove(test.cell());
         left.ended(test.cell());
         done++;
-        missed += test.grade() == Grade.MISSED ? 1 : 0;
+        missed += test.grade() == Grade.MISSED && test.outcome() == Outcome.FAILED ? 1 : 0;
         boolean isNews = !raceSearches.containsKey(test.cell()) || test.status() != CellStatus.VALID;
         if (isNews && test.grade() != Grade.NONE) {
             list(test.shown(), result(test));
@@ -121,7 +121,7 @@ final class TextProgress implements ProgressOption.Progress {
             return result + ", but unfinished";
         }
         return switch (test.grade()) {
-            case MISSED -> result + ", expectations missed";
+            case MISSED -> result + (test.outcome() == Outcome.UNDECIDED ? ", undecided" : ", expectations missed");
             case DISTURBED -> result + ", not judged because the machine was busy";
             case MET, NONE -> result;
         };

@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.run;
 
+import dev.glomers.runner.archive.Outcome;
 import static dev.glomers.runner.support.TextTable.figure;
 import static dev.glomers.runner.support.TextTable.text;
 
@@ -112,17 +113,15 @@ public final class TuneCommand extends SearchCommand {
         ExperimentArgument.warnOfNew(IdleOptions.in(own), own, this);
         List<Cell> cells = tunable(own);
         Experiment experiment = own.only(cells);
-        ExitCode exitCode = ExitCode.MET;
+        List<Outcome> outcomes = new ArrayList<>();
         try (EngineChoice.Chosen chosen = choose(experiment)) {
             for (Cell cell : cells) {
-                if (!tune(cell, cost, experiment, chosen, jobs)) {
-                    exitCode = ExitCode.MISSED;
-                }
+                outcomes.add(tune(cell, cost, experiment, chosen, jobs));
             }
         } catch (InterruptedException e) {
-            return ExitCode.MISSED;
+            outcomes.add(Outcome.UNFINISHED);
         }
-        return exitCode;
+        return ExitCode.of(Outcome.worst(outcomes));
     }
 
     private Metric cost() {
@@ -157,7 +156,7 @@ public final class TuneCommand extends SearchCommand {
         return List.copyOf(distinct.values());
     }
 
-    private boolean tune(Cell cell, Metric cost, Experiment experiment, EngineChoice.Chosen chosen, OptionalInt jobs)
+    private Outcome tune(Cell cell, Metric cost, Experiment experiment, EngineChoice.Chosen chosen, OptionalInt jobs)
             throws InterruptedException {
         String names = cell.tunables().stream().map(Tunable::name).collect(Collectors.joining(", "));
         String question = "Which " + names + " needs the least " + cost.label()
@@ -185,7 +184,7 @@ public final class TuneCommand extends SearchCommand {
         return check(new NewRun(settings, null, chosen, 0, "", ProcessArguments.get()), cost, jobs, line);
     }
 
-    private boolean check(NewRun planned, Metric cost, OptionalInt jobs, BarLine line) {
+    private Outcome check(NewRun planned, Metric cost, OptionalInt jobs, BarLine line) {
         Runnable count = line.counter(" of the best candidates");
         RunWriter writer = archive.open().startRun(planned.manifest(archive.open()));
         ExperimentRun run = new ExperimentRun(
@@ -215,7 +214,7 @@ public final class TuneCommand extends SearchCommand {
         });
     }
 
-    private boolean print(TunedRun tuned, List<Cell> cells) {
+    private Outcome print(TunedRun tuned, List<Cell> cells) {
         Terminal terminal = terminal();
         Path report = Reports.write(tuned.run());
         List<TextTable.Column<CellGroup>> columns = new ArrayList<>(List.of(
@@ -240,6 +239,6 @@ public final class TuneCommand extends SearchCommand {
             terminal.println("    " + tuned.again(best));
         });
         archive.printReports(report, out());
-        return tuned.best().isPresent();
+        return tuned.outcome();
     }
 }

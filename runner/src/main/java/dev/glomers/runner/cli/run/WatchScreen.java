@@ -67,6 +67,7 @@ final class WatchScreen {
         WAITS("·", Style.FAINT),
         RUNS("…", Style.BOLD),
         PASSED("✓", Style.GOOD),
+        UNDECIDED("?", Style.DOUBTFUL),
         FAILED("✗", Style.BAD);
 
         private final String sign;
@@ -75,6 +76,14 @@ final class WatchScreen {
         State(String sign, Style style) {
             this.sign = sign;
             this.style = style;
+        }
+
+        static State of(Outcome outcome) {
+            return switch (outcome) {
+                case PASSED -> PASSED;
+                case UNDECIDED, UNFINISHED -> UNDECIDED;
+                case FAILED -> FAILED;
+            };
         }
     }
 
@@ -132,9 +141,8 @@ final class WatchScreen {
             states.put(cell.cell(), State.RUNS);
             names.put(cell.cell(), cell.shown());
         } else if (event instanceof CellEnded cell) {
-            boolean hasPassed = cell.outcome() == Outcome.PASSED;
-            states.put(cell.cell(), hasPassed ? State.PASSED : State.FAILED);
-            if (!hasPassed) {
+            states.put(cell.cell(), State.of(cell.outcome()));
+            if (cell.outcome() != Outcome.PASSED) {
                 failures.put(cell.cell(), cell);
             }
         }
@@ -209,16 +217,20 @@ final class WatchScreen {
     private String count() {
         long passed = count(State.PASSED);
         long failed = count(State.FAILED);
+        long undecided = count(State.UNDECIDED);
         List<String> parts = new ArrayList<>();
         if (failed > 0) {
             parts.add(terminal.styled(failed + " failed", Style.BAD));
+        }
+        if (undecided > 0) {
+            parts.add(terminal.styled(undecided + " undecided", Style.DOUBTFUL));
         }
         if (passed > 0) {
             String all = passed == 2 ? "both" : "all " + passed;
             parts.add(terminal.styled((passed > 1 && passed == states.size() ? all : passed) + " passed", Style.GOOD));
         }
         if (!doing.isEmpty()) {
-            long left = states.size() - passed - failed;
+            long left = states.size() - passed - undecided - failed;
             parts.add(
                     problem.isEmpty()
                             ? Terminal.printable(doing) + (left == 0 ? "" : ", " + left + " left")
@@ -253,13 +265,14 @@ final class WatchScreen {
 
     /**
      * The first in the order of the experiment, because later challenges build on earlier ones, but unanswered ones
-     * come last.
+     * come later, and undecided ones last.
      */
     private Optional<CellEnded> firstFailure() {
         return states.keySet().stream()
                 .filter(failures::containsKey)
                 .map(failures::get)
-                .min(Comparator.comparing(CellEnded::isUnanswered));
+                .min(Comparator.comparing((CellEnded test) -> test.outcome() != Outcome.FAILED)
+                        .thenComparing(CellEnded::isUnanswered));
     }
 
     private String name(String cell) {
@@ -270,8 +283,9 @@ final class WatchScreen {
         screen.println();
         String explanation = index == null ? failure.explanation() : FileToRead.withoutLogs(failure.explanation());
         String text = explanation.isEmpty() ? failure.status().label() : explanation;
-        List<String> remark = terminal.remarkLines(Terminal.printable(failure.shown()), Style.BAD, text);
-        screen.println(screen.styled("✗", Style.BAD) + remark.get(0).substring(1));
+        State state = State.of(failure.outcome());
+        List<String> remark = terminal.remarkLines(Terminal.printable(failure.shown()), state.style, text);
+        screen.println(screen.styled(state.sign, state.style) + remark.get(0).substring(1));
         remark.stream().limit(MAX_LINES).skip(1).forEach(screen::println);
         if (remark.size() > MAX_LINES) {
             screen.println("  …");

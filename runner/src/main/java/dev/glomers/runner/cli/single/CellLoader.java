@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.single;
 
+import dev.glomers.runner.experiment.ChallengeLimits;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.session.output.StoreDetail;
@@ -38,7 +39,8 @@ record CellLoader(GlomersCommand command, NodeBuilds builds) {
             throw ArchivedTests.severalCells(
                     target, cells.stream().map(Cell::id).toList());
         }
-        Cell changed = new OptionOverrides(values).applyTo(cells.get(0), arguments.isQuick);
+        ChallengeLimits challenges = new ChallengeLimits(Home.find().experiments());
+        Cell changed = new OptionOverrides(values).applyTo(cells.get(0), arguments.isQuick, challenges);
         if (arguments.seed != null && changed.seed().isPresent()) {
             SingleTestCommand.warnOfIdle(command, "--seed", IdleOptions.FIXED_SEEDS);
         }

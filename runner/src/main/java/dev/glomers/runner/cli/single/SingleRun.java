@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.single;
 
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.TestPlan;
@@ -80,15 +81,14 @@ record SingleRun(
             }
         }
         boolean hasDiverged = comparison.isPresent() && !comparison.get().isReproduced();
+        boolean lacksSecondRun = test.recordsSyscalls() && comparison.isEmpty();
+        Outcome ofSecondRun = hasDiverged ? Outcome.FAILED : lacksSecondRun ? Outcome.UNDECIDED : Outcome.PASSED;
+        Outcome outcome = Outcome.worst(List.of(first.grading().outcome(), ofSecondRun));
         ObjectNode json = first.toJson();
-        json.put("passed", first.grading().hasPassed() && !hasDiverged);
+        json.put("outcome", outcome.label()).put("passed", outcome == Outcome.PASSED);
         ComparisonJson.addTo(json, comparison, first.store());
         finish(first, json, !hasDiverged);
-        if (hasDiverged) {
-            return ExitCode.MISSED;
-        }
-        boolean lacksSecondRun = test.recordsSyscalls() && comparison.isEmpty();
-        return lacksSecondRun && first.grading().hasPassed() ? ExitCode.NOT_JUDGED : first.exitCode();
+        return ExitCode.of(outcome);
     }
 
     /** Runs a stored test, and says whether it did what it had done when it was stored. */

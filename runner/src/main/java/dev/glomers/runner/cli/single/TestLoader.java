@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.single;
 
+import dev.glomers.runner.experiment.ChallengeLimits;
 import dev.glomers.bench.hunt.FaultSeeds;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.SavedStores;
@@ -283,13 +284,12 @@ record TestLoader(TestArguments arguments, Map<TestOption, String> values, Archi
         cell.expectations().forEach(result -> Expectation.of(result).ifPresent(expectations::add));
         EarlierResult earlier =
                 new EarlierResult(Optional.of(cell.status()), "", store.flatMap(EarlierResult::historyIn));
-        UnjudgedLimits unjudged = UnjudgedLimits.of(expectations, cell.parameters(), values);
+        List<Expectation> ofChallenge = values.isEmpty()
+                ? List.of()
+                : new ChallengeLimits(Home.find().experiments()).of(cell.name(), cell.parameters());
+        UnjudgedLimits unjudged = UnjudgedLimits.ofFlags(expectations, ofChallenge, cell.parameters(), values);
         return new LoadedTest(
-                test.withNotes(unjudged.warnings()),
-                directory.toString(),
-                unjudged.removedFrom(expectations),
-                expectations,
-                Optional.of(earlier));
+                test, directory.toString(), unjudged.replacedIn(expectations), expectations, Optional.of(earlier));
     }
 
     private UserError nothingFound() {

@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.single;
 
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.bench.check.evidence.BasisText;
 import dev.glomers.bench.explain.ShownText;
 import dev.glomers.bench.input.PreparedTest;
@@ -141,6 +142,8 @@ final class TestSummary implements TestProgress {
         String failure = result.status() == Status.INVALID ? ": " + FailureKind.of(result) : "";
         if (grading.hasPassed()) {
             screen.headline(Validity.VALID, result.isValid() ? status : status + ", as expected" + failure);
+        } else if (result.isValid() && grading.outcome() == Outcome.UNDECIDED) {
+            screen.headline(Validity.UNKNOWN, "valid, but undecided");
         } else if (result.isValid()) {
             screen.headline(Validity.INVALID, "valid, but it misses its expectations");
         } else {

@@ -25,6 +25,7 @@ final class VerdictJson {
         TestResult result = grading.result().test();
         ObjectNode json = Json.object();
         json.put("verdict", result.status().label());
+        json.put("outcome", grading.outcome().label());
         json.put("passed", grading.hasPassed());
         json.put("workload", plan.workload().name());
         json.put("seed", plan.seed());

@@ -144,6 +144,9 @@ record TestTable(Terminal terminal, Run run) {
             case NONE -> "  ";
         };
         boolean isOnlyMissed = cell.grade() == Grade.MISSED && cell.status() == CellStatus.VALID;
+        if (isOnlyMissed && cell.outcome() == Outcome.UNDECIDED) {
+            return sign + cell.outcome().label();
+        }
         if (isOnlyMissed && ReplayRecord.isExpectationMissedBy(cell)) {
             return sign + "diverged";
         }

@@ -69,11 +69,6 @@ public final class Schema1 {
                     .filter(edn -> TestEvidence.blamesNodesIn(Edn.readOrNull(edn)))
                     .ifPresent(edn -> cell.put("areNodesToBlame", true));
         }
-        // A test that lacked evidence used to be valid, and to miss an expectation.
-        if (text(cell, "status").equals("valid")
-                && cell.path("expectations").valueStream().anyMatch(Schema1::isMissingEvidence)) {
-            cell.put("status", "unknown").put("areNodesToBlame", false).remove("basis");
-        }
     }
 
     private static String kindOfWarning(String warning) {
@@ -84,11 +79,6 @@ public final class Schema1 {
             return "other-verdict";
         }
         return warning.startsWith("Our checkers did not judge this test: ") ? "not-judged" : "other";
-    }
-
-    private static boolean isMissingEvidence(JsonNode expectation) {
-        return text(expectation, "metric").equals("evidence")
-                && text(expectation, "found").equals("missing");
     }
 
     /** Migrates {@code detail.json}. */

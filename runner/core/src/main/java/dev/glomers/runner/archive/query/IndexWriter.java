@@ -1,5 +1,7 @@
 package dev.glomers.runner.archive.query;
 
+import dev.glomers.runner.archive.CellTable;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.checkers.text.WordTable;
 import dev.glomers.runner.archive.Archive;
@@ -165,10 +167,11 @@ final class IndexWriter {
         addRun(run, stamp, table);
         Map<String, Integer> indexes = indexes(table);
         String columns = indexes.keySet().stream().map(IndexWriter::quoted).collect(Collectors.joining(", "));
-        try (PreparedStatement insert = insert("cell (key, " + columns + ")", 1 + indexes.size())) {
+        try (PreparedStatement insert = insert("cell (key, outcome, " + columns + ")", 2 + indexes.size())) {
             for (String[] row : table.rows()) {
                 int parameter = 1;
                 insert.setInt(parameter++, run);
+                insert.setString(parameter++, table.outcome(row).label());
                 for (int index : indexes.values()) {
                     // SQLite converts it to the type of the column, faster than Java.
                     insert.setString(parameter++, row[index].isEmpty() ? null : row[index]);
@@ -213,7 +216,11 @@ final class IndexWriter {
                 end == null ? null : end.toString(),
                 end == null ? null : Duration.between(summary.start(), end).toMillis() / 1000.0,
                 table.rows().size(),
-                table.count("grade", "met"),
+                table.count(Outcome.PASSED),
+                table.count(Outcome.FAILED),
+                table.count(Outcome.UNDECIDED),
+                table.count(Outcome.UNFINISHED),
+                table.met(),
                 table.count("grade", "missed"),
                 table.count("status", "not-run"));
     }
@@ -242,6 +249,8 @@ final class IndexWriter {
                 indexes.put(column, index);
             }
         }
+        // Tables of earlier releases lack this column, so it is not copied like the others.
+        indexes.remove(CellTable.OUTCOME);
         return indexes;
     }
 

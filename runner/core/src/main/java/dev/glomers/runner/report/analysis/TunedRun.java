@@ -39,6 +39,16 @@ public record TunedRun(Run run, Metric cost, List<CellGroup> settings) {
                 .findFirst();
     }
 
+    /** A tuning has passed if it has found a best candidate, and failed only if each of its candidates has. */
+    public Outcome outcome() {
+        if (best().isPresent()) {
+            return Outcome.PASSED;
+        }
+        boolean haveAllFailed =
+                CellGroup.of(run.cells()).stream().allMatch(setting -> setting.outcome() == Outcome.FAILED);
+        return haveAllFailed ? Outcome.FAILED : Outcome.UNDECIDED;
+    }
+
     /** {@code 683ms}, or the values of several parameters. */
     public String name(CellGroup setting) {
         return Variation.of(run).groupLabel(setting);

@@ -28,8 +28,8 @@ record CellComparison(CellGroup base, CellGroup other) {
             return group.passRate().ofTotal();
         }
         CellRecord cell = group.first();
-        if (cell.status() == CellStatus.VALID && cell.outcome() == Outcome.UNFINISHED) {
-            return cell.status().label() + ", unfinished";
+        if (cell.status() == CellStatus.VALID && !cell.outcome().isDecided() && cell.grade() != Grade.DISTURBED) {
+            return cell.status().label() + ", " + cell.outcome().label();
         }
         if (cell.status() == CellStatus.UNKNOWN && cell.showsBrokenNodes()) {
             return cell.status().label() + ", " + StatusMark.DOWN.meaning();
@@ -37,7 +37,7 @@ record CellComparison(CellGroup base, CellGroup other) {
         if (ReplayRecord.isExpectationMissedBy(cell)) {
             return cell.status().label() + ", not reproducible";
         }
-        boolean isBeyond = cell.status() == CellStatus.VALID && cell.grade() == Grade.MISSED;
+        boolean isBeyond = cell.status() == CellStatus.VALID && cell.outcome() == Outcome.FAILED;
         String limits = cell.grade() == Grade.DISTURBED ? ", disturbed" : isBeyond ? ", beyond a limit" : "";
         return cell.status().label() + limits;
     }

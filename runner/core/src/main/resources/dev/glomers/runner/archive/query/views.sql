@@ -7,8 +7,10 @@ drop view if exists faults;
 --
 -- - `experiment`, `run_id`, `run_started`, `engine`, `harness` and `git_commit` describe the run, as in the table `runs`.
 -- - `cell` is the id of the test, and `name` is the name of its case.
+-- - `outcome` is `passed`, `failed`, `undecided` or `unfinished`. Ask this column whether a test has passed.
 -- - `status` says how the test ended, and `maelstrom_verdict` is Maelstrom's own verdict, if Maelstrom ran the test.
--- - `grade` is `met`, `missed`, `disturbed` or `none`. The column `missed` lists the expectations that the test missed.
+-- - `grade` says only whether the test has `met` or `missed` its expectations so far. It is `disturbed` if a busy machine
+--   can explain a miss, and `none` without expectations. The column `missed` lists the expectations that were not met.
 -- - Each parameter has a column, in lower case and with underscores, such as `node_count`. If the name is taken, it
 --   gets a prefix, as in `param_seed`. A time is a number in the unit of its option, so write `latency = 100`.
 -- - Each metric has a column, such as `stable_latency_max`. It is null if the test did not measure the metric.
@@ -16,8 +18,8 @@ drop view if exists faults;
 --   texts are cut off after 2,000 characters.
 -- - `reused_from` names the run in which an unchanged test took place. To count each test once, ask that it is null.
 create view cells as select run.experiment, run.run_id, run.started as run_started, run.engine, run.harness,
-    run.git_commit, cell.cell, cell.name, cell.status, cell.grade, cell.missed$parameters$metrics, cell.seed,
-    cell.exit_code, cell.started, cell.duration_s, cell.explanation, cell.warnings, cell.maelstrom_verdict, cell.reused_from
+    run.git_commit, cell.cell, cell.name, cell.outcome, cell.status, cell.grade, cell.missed$parameters$metrics,
+    cell.seed, cell.exit_code, cell.started, cell.duration_s, cell.explanation, cell.warnings, cell.maelstrom_verdict, cell.reused_from
     from cell cross join run on run.run = cell.key;
 -- A row for each run.
 --
@@ -27,9 +29,11 @@ create view cells as select run.experiment, run.run_id, run.started as run_start
 -- - `git_commit` names the commit. `git_dirty` is 1 if there were uncommitted changes, and otherwise 0.
 -- - `started` and `ended` are ISO 8601 times in UTC, which SQLite's date functions accept. `ended` is null if the run
 --   was interrupted. `duration_s` is in seconds.
--- - `cells` counts all tests. `met` and `missed` count the tests with these grades, and `not_run` those that did not run.
+-- - `cells` counts all tests. `passed`, `failed`, `undecided` and `unfinished` count the tests with these outcomes.
+-- - `met` counts the passed tests that have expectations, `missed` the tests with that grade, and `not_run` those that
+--   did not run.
 create view runs as select experiment, run_id, folder, question, engine, harness, git_commit, git_dirty, seed, started,
-    ended, duration_s, cells, met, missed, not_run from run;
+    ended, duration_s, cells, passed, failed, undecided, unfinished, met, missed, not_run from run;
 
 -- A row for each kind of fault that struck in each test.
 --

@@ -3,7 +3,7 @@
 const number = (name, unit, value, small = "") => ({name, small, words: false, value, text: cell => shown(value(cell), unit)});
 const words = (name, text, long = false) => ({name, small: "", words: true, long, value: text, text});
 
-const OUR_COLUMNS = new Set(["test", "status", "grade", "took", "seed used", "reused from", "engine", "harness", "explanation", "warnings", ...run.metrics.map(metric => metric.name)]);
+const OUR_COLUMNS = new Set(["test", "status", "outcome", "took", "seed used", "reused from", "engine", "harness", "explanation", "warnings", ...run.metrics.map(metric => metric.name)]);
 /** A parameter called like a column of ours steps aside, as in cells.csv. */
 const columnName = parameter => OUR_COLUMNS.has(parameter) ? `param:${parameter}` : parameter;
 
@@ -11,7 +11,7 @@ const table = {
   columns: [
     words("test", labelOf),
     words("status", cell => `${markOf(cell).sign} ${statusOf(cell)}`),
-    words("grade", cell => run.cells.expectations[cell].length ? word(run.cells.grade[cell]) : NOTHING),
+    words("outcome", cell => run.cells.expectations[cell].length ? word(run.cells.outcome[cell]) : NOTHING),
     ...run.parameters.map((parameter, place) => parameter.numeric
       ? {...words(columnName(parameter.name), cell => valueOf(cell, place)), words: false, value: cell => Number(valueOf(cell, place))}
       : words(columnName(parameter.name), cell => valueOf(cell, place))),
@@ -34,7 +34,7 @@ const table = {
 };
 
 function chooseFirstColumns() {
-  const first = new Set(["test", "status", "grade", "msgs-per-op", "ok-fraction", "stable-latency.p50", "stable-latency.p95",
+  const first = new Set(["test", "status", "outcome", "msgs-per-op", "ok-fraction", "stable-latency.p50", "stable-latency.p95",
     "stable-latency.max", "op-latency.p50", "op-latency.max", "lost-count", "took", "reused from", ...document.getElementById("overview")?.dataset.metrics?.split(" ") ?? []]);
   const telling = column => new Set(everyCell.map(column.text)).size > 1;
   for (const column of table.columns) {
@@ -62,7 +62,7 @@ function condition(token) {
 }
 
 const haystacks = [];
-const haystack = cell => haystacks[cell] ??= [labelOf(cell), statusOf(cell), word(run.cells.grade[cell]),
+const haystack = cell => haystacks[cell] ??= [labelOf(cell), statusOf(cell), word(run.cells.outcome[cell]),
   ...run.parameters.map((parameter, place) => `${parameter.name}=${valueOf(cell, place)}`), run.cells.explanation[cell],
   ...run.cells.warnings[cell]].join(" ").toLowerCase();
 
