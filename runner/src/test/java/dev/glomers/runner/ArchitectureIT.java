@@ -192,6 +192,7 @@ final class ArchitectureIT {
             "RunSummary",
             "HuntLog",
             "HuntRecord",
+            "RunTable",
             // What older runs lack, or call otherwise.
             "RunIdentity",
             "RunComparison",

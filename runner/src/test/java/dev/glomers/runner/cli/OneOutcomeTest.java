@@ -115,7 +115,7 @@ final class OneOutcomeTest {
         assertEquals(label, tests.path(1).path("outcome").asString());
     }
 
-    /** A run that has no end is read from its tests, and not from its table. */
+    /** A test that has not run has no row, so such a run is read from its tests instead. */
     @ParameterizedTest
     @EnumSource(names = "NOT_RUN", mode = EnumSource.Mode.EXCLUDE)
     void sqlHasTheOutcomeOfATableThatLacksTheColumn(Ending ending) throws IOException {

@@ -206,7 +206,7 @@ final class OneVerdictIT {
         CellRecord cell = Archive.read(runs.get(0).resolveSibling("")).cells().get(0);
 
         expect(ending.status, cell.status(), "run", printed);
-        expect(ending == Ending.VALID ? 0 : 1, printed.exitCode(), "run", printed);
+        expect(ending.exitCode, printed.exitCode(), "run", printed);
         follow("run", printed);
         return cell.explanation();
     }

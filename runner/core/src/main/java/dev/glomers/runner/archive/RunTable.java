@@ -1,5 +1,6 @@
 package dev.glomers.runner.archive;
 
+import dev.glomers.runner.archive.compat.FormerTables;
 import dev.glomers.checkers.Lazy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,21 +25,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record RunTable(
         RunSummary summary, List<String> columns, List<String[]> rows, Supplier<Map<String, CellRecord>> opened) {
-    /** Stored tables may lack these columns, which later releases added. Any other gap is damage. */
-    private static final List<String> NOT_IN_OLD_TABLES = List.of(
-            CellTable.OUTCOME,
-            "maelstrom-verdict",
-            "fault-effects",
-            CellTable.REUSED_FROM,
-            Metric.FAULT_TIME.label(),
-            Metric.FAULT_MESSAGES.label(),
-            Metric.FAULT_REQUESTS.label(),
-            Metric.READ_P50.label(),
-            Metric.WRITE_P50.label(),
-            Metric.READ_P99.label(),
-            Metric.WRITE_P99.label(),
-            Metric.SERVED_FRACTION.label());
-
     private static final List<String> MEASUREMENTS = Stream.concat(
                     Arrays.stream(Metric.values()).map(Metric::label), Stream.of("duration-s"))
             .toList();
@@ -58,7 +43,7 @@ public record RunTable(
             // If the table is missing, or not UTF-8, the cells may still be readable.
             Optional<RunTable> table = IfReadable.get(() -> parse(runDir, summary, Files.readString(file)));
             if (table.filter(RunTable::isWhole).isPresent()) {
-                table.get().removeUnits();
+                table.get().migrate();
                 return table.get();
             }
             // A run that was stopped before its first test, as during a build, has only the header.
@@ -81,12 +66,8 @@ public record RunTable(
         return new RunTable(summary, table.columns, table.rows, () -> records);
     }
 
-    /** Up to version 1.5, a table had the times of options as the experiment spelt them. */
-    private void removeUnits() {
-        parameters().forEach((name, index) -> {
-            UnaryOperator<String> field = CellTable.fieldOf(name);
-            rows.forEach(row -> row[index] = field.apply(row[index]));
-        });
+    private void migrate() {
+        parameters().forEach((name, index) -> FormerTables.removeUnits(rows, index, CellTable.fieldOf(name)));
     }
 
     /** Whether a spreadsheet saved the table after {@code run.json}: it may have rounded numbers, or cut zeros. */
@@ -258,7 +239,7 @@ public record RunTable(
     }
 
     private boolean hasOurColumns() {
-        return CellTable.OURS.stream().allMatch(ours -> columns.contains(ours) || NOT_IN_OLD_TABLES.contains(ours));
+        return CellTable.OURS.stream().allMatch(ours -> columns.contains(ours) || FormerTables.mayLack(ours));
     }
 
     private boolean isWhole() {

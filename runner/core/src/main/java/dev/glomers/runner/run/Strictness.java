@@ -55,7 +55,7 @@ public enum Strictness {
             return Optional.of(MANY_HOPS).filter(any -> isVirtual && mayBeLateByHops(test));
         }
         return switch (test.status()) {
-            case VALID -> Optional.of(LIMIT);
+            case VALID -> Optional.of(LIMIT).filter(any -> grading.missesLimit());
             case HUNG -> Optional.of(STOPPED_NODES);
             case INVALID -> Optional.of(NODE_REPORT).filter(any -> hasReportOfNode(test));
             case UNKNOWN ->
