@@ -54,11 +54,11 @@ cases:
     node: {program: g-counter, args: {strategy: crdt}}
     options: {node-count: 3, time-limit: 20, rate: 100, nemesis: partition}
 
-  # As the challenge suggests.
-  - name: 4-g-counter-seq-kv
+  # The challenge suggests seq-kv, where chance decides whether a final read is current. This case leaves nothing to chance.
+  - name: 4-g-counter-stale-reads
     workload: g-counter
     node: {program: g-counter, args: {strategy: seq-kv}}
-    options: {node-count: 3, time-limit: 20, rate: 100, nemesis: partition}
+    options: {node-count: 3, time-limit: 20, rate: 100, nemesis: partition, stale-reads: true}
 
   - name: 5a-single-node
     workload: kafka

@@ -43,9 +43,9 @@
 
 (defn- problems []
   (try
-    ; Only tests with these faults load them.
+    ; Only tests with these faults and options load them.
     (when known-release?
-      (require 'glomers.network 'glomers.nodes 'glomers.timing))
+      (require 'glomers.network 'glomers.nodes 'glomers.services 'glomers.timing))
     (or (some-> (problem-of-release) list)
         (seq (doall (concat (keep problem-of-wrapped (distinct @wrapped)) (keep problem-of-deferred @deferred))))
         (some-> (problem-of-partitions) list))

@@ -1,5 +1,5 @@
 (ns glomers.nemeses
-  "Adds our faults to the option --nemesis, and the options for their schedule. A test loads the code of only those faults that it has."
+  "Adds our faults to the option --nemesis, the options for their schedule, and --stale-reads. A test loads only the code that it needs."
   (:require [clojure.string :as string]
             [glomers.patching :refer [wrap!]]
             [glomers.schedules :as schedules]))
@@ -16,14 +16,15 @@
   [[short-flag long-flag help & {:as settings}]]
   (let [faults  (concat @(resolve 'maelstrom.core/nemeses) additions)
         message (str "Must be one of " (listed faults) "\nThe patch of Glomers adds " (listed additions)
-                     "\nIt also adds the options nemesis-timing, partition-shape")]
+                     "\nIt also adds the options nemesis-timing, partition-shape, stale-reads")]
     (into [short-flag long-flag help] cat (assoc settings :validate [#(every? (set faults) %) message]))))
 
 (def ^:private added-options
   [[nil "--nemesis-timing NAME" "Whether faults come at random or at regular times"
     :validate [#{"clock" "regular"} "Must be clock or regular"]]
    [nil "--partition-shape NAME" "How each partition divides the nodes"
-    :validate [schedules/shapes (str "Must be one of " (listed (keys schedules/shapes)))]]])
+    :validate [schedules/shapes (str "Must be one of " (listed (keys schedules/shapes)))]]
+   [nil "--stale-reads" "Lets seq-kv and lww-kv give the oldest answers that they may"]])
 
 (wrap! 'maelstrom.core 'opt-spec
        (fn [options]
@@ -35,6 +36,8 @@
 (wrap! 'maelstrom.core 'maelstrom-test
        (fn [create]
          (fn [{faults :nemesis :as options}]
+           (when (:stale-reads options)
+             (require 'glomers.services))
            (if (empty? faults)
              (create options)
              (binding [*test* options]

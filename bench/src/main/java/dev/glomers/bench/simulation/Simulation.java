@@ -288,6 +288,11 @@ public final class Simulation {
                 .set("latency", TestOption.OVERTAKING, drawn.overtakes());
     }
 
+    /** Lets seq-kv and lww-kv give the oldest answers that they may. See docs/node-protocol.md. */
+    public Simulation staleReads() {
+        return set("staleReads", TestOption.STALE_READS, true);
+    }
+
     /** Lets nodes receive TCP data in other pieces than it was sent in. See docs/machine.md. */
     public Simulation splitTcp() {
         return set("splitTcp", TestOption.SPLIT_TCP, true);

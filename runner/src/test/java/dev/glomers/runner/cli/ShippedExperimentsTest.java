@@ -36,7 +36,7 @@ final class ShippedExperimentsTest {
                         "3e-efficient-II",
                         "3de-partitioned",
                         "4-g-counter",
-                        "4-g-counter-seq-kv",
+                        "4-g-counter-stale-reads",
                         "5a-single-node",
                         "5b-multi-node",
                         "5c-efficient",

@@ -29,6 +29,7 @@ final class MaelstromVerdictsIT {
             first/greets_peers.py         | echo       | node-count: 5, rate: 10                                        | 0 | valid
             first/one_read.py             | echo       | node-count: 1, rate: 50                                        | 1 | Read stdin line by line
             first/key_order.py            | kafka      | node-count: 1, concurrency: 2, key-count: 1, rate: 60          | 1 | sort its keys
+            first/stale_read.py           | g-counter  | node-count: 3, rate: 50, stale-reads: true                    | 1 | an old value
             first/unlocked_stdout.py      | unique-ids | node-count: 1, concurrency: 8, rate: 1000, availability: total | 1 | with a lock
             third/unlocked_dup.py         | unique-ids | node-count: 1, concurrency: 8, rate: 1000, availability: total | 1 | with a lock
             third/unlocked_writev.py      | unique-ids | node-count: 1, concurrency: 8, rate: 1000, availability: total | 1 | with a lock

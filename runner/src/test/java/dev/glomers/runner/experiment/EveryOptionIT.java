@@ -134,7 +134,7 @@ final class EveryOptionIT {
                 .contains(setting);
         return switch (option) {
             case STRICT, AVAILABILITY, CONSISTENCY_MODELS, LOG_STDERR, LOG_NET_SEND, LOG_NET_RECV -> true;
-            case CLOCK_DRIFT, STARTUP_TIMEOUT -> true;
+            case CLOCK_DRIFT, STARTUP_TIMEOUT, STALE_READS -> true;
             case LATENCY, LATENCY_DIST -> isQuiet;
             case OVERTAKING -> isQuiet || setting == Setting.WITHOUT_LATENCY;
             case TIME_LIMIT, WIND_DOWN, STALL -> setting == Setting.WITHOUT_REQUESTS;

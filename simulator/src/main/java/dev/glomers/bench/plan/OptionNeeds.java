@@ -93,6 +93,8 @@ public record OptionNeeds(TestPlan plan, List<Fault> faults, boolean isScripted)
             case LATENCY_DIST -> new Need(plan.latency().meanMillis() > 0, "a latency above 0");
             // Even at latency 0, hops take fractions of a millisecond, in which messages can swap places.
             case OVERTAKING -> NOTHING;
+            case STALE_READS ->
+                ourClients().and(plan.workload().servers().isEmpty(), "nodes that speak Maelstrom's protocol");
             case STALL_INTERVAL -> new Need(plan.machine().stallMillis() > 0, "a stall above 0");
             case NEMESIS_SCRIPT -> fault("a fault", any -> true).and(withoutRounds());
             case NEMESIS_INTERVAL, NEMESIS_TIMING, NEMESIS_WARMUP -> randomFaults();

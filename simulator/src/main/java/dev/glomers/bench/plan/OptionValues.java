@@ -105,6 +105,7 @@ record OptionValues(Map<TestOption, String> texts) {
                 machine,
                 constant(NetworkMode.class, TestOption.NETWORK),
                 user,
+                isOn(TestOption.STALE_READS),
                 isOn(TestOption.SPLIT_TCP),
                 isOn(TestOption.PREEMPT),
                 StartDate.parse(text(TestOption.DATE)).orElseThrow(),
@@ -158,6 +159,7 @@ record OptionValues(Map<TestOption, String> texts) {
             case LATENCY -> String.valueOf(plan.latency().meanMillis());
             case LATENCY_DIST -> label(plan.latency().distribution());
             case OVERTAKING -> String.valueOf(plan.latency().overtakes());
+            case STALE_READS -> String.valueOf(plan.settings().environment().hasStaleReads());
             case SPLIT_TCP -> String.valueOf(plan.settings().environment().splitsTcp());
             case DATE -> plan.date().toString();
             case FAULT_MODEL -> plan.faultModel().label();

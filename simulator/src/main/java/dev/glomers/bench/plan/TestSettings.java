@@ -32,6 +32,7 @@ public record TestSettings(Load load, Environment environment, Checking checking
      * The simulated network and machines.
      *
      * @param user runs the processes whose launch names no user; if it is empty, they run as the current user
+     * @param hasStaleReads whether the auxiliary nodes give the oldest answers that they may
      * @param splitsTcp whether nodes receive TCP data in other pieces than it was sent in
      * @param preempts whether the threads of processes are preempted at random
      * @param date what the wall clocks of processes show when a test in virtual time begins
@@ -42,6 +43,7 @@ public record TestSettings(Load load, Environment environment, Checking checking
             Machine machine,
             NetworkMode network,
             Optional<String> user,
+            boolean hasStaleReads,
             boolean splitsTcp,
             boolean preempts,
             Instant date,

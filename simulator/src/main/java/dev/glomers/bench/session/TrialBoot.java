@@ -69,6 +69,7 @@ final class TrialBoot implements AutoCloseable {
                 given.user(),
                 false,
                 false,
+                false,
                 given.date(),
                 given.hasPlainRuntimes(),
                 given.faultModel());

@@ -1,5 +1,6 @@
 package dev.glomers.bench.session;
 
+import dev.glomers.bench.sim.service.StaleReads;
 import dev.glomers.bench.application.PairRun;
 import dev.glomers.bench.client.WorkloadClient;
 import dev.glomers.bench.nemesis.Faults;
@@ -44,20 +45,22 @@ record WorkloadRun(
         Optional<PairRun.Undisturbed> undisturbed) {
     History execute() throws NodeFailure, InterruptedException {
         Faults faults = schedule.createFaults(network, cluster, new StartCost(cluster, recorder));
+        StaleReads staleReads =
+                new StaleReads(cluster.plan().settings().environment().hasStaleReads());
         if (cluster.plan().workload().clientProgram().isPresent()) {
             ProgramRun programs = new ProgramRun(this, faults);
-            startSystem();
+            startSystem(staleReads);
             return programs.execute();
         }
         if (cluster.plan().workload().sendsPairs() && schedule.driver().isEmpty()) {
-            return tryPairs(faults);
+            return tryPairs(faults, staleReads);
         }
-        startSystem();
+        startSystem(staleReads);
         List<Worker> workers = new ArrayList<>();
         ClientAssignment clients = cluster.plan().clients();
         for (int client = 0; client < clients.concurrency(); client++) {
             Worker worker = new ClientWorker(clients.nodeOfClient(client), workload, cluster.clients());
-            workers.add(schedule.clientWorker(worker, workload));
+            workers.add(schedule.clientWorker(reportingTo(staleReads, worker), workload));
         }
         workers.add(nemesisWorker(faults));
         if (schedule.driver().isPresent()) {
@@ -70,12 +73,22 @@ record WorkloadRun(
         return interpret(workers, faults);
     }
 
+    private static Worker reportingTo(StaleReads staleReads, Worker client) {
+        return (op, done) -> {
+            Runnable end = staleReads.begin(op.f());
+            client.invoke(op, completion -> {
+                end.run();
+                done.accept(completion);
+            });
+        };
+    }
+
     Worker nemesisWorker(Faults faults) {
         return control.map(course -> course.nemesisWorker(cluster, workload))
                 .orElseGet(() -> schedule.nemesisWorker(faults));
     }
 
-    private History tryPairs(Faults faults) throws NodeFailure, InterruptedException {
+    private History tryPairs(Faults faults, StaleReads staleReads) throws NodeFailure, InterruptedException {
         TestPlan plan = cluster.plan();
         failOn(PairRun.problemWith(plan.faults()));
         PairRun pairs = schedule.pairUp(workload);
@@ -83,7 +96,7 @@ record WorkloadRun(
         plan.nodes().forEach(node -> roles.put(node, plan.roleOf(node).name()));
         Points points = new Points(cluster, roles);
         network.connections().setGate(pairs.gate(cluster.loop(), points));
-        startSystem();
+        startSystem(staleReads);
         PairRun.Controls parts = new PairRun.Controls(
                 plan,
                 cluster,
@@ -111,14 +124,14 @@ record WorkloadRun(
         });
     }
 
-    private void startSystem() throws NodeFailure, InterruptedException {
+    private void startSystem(StaleReads staleReads) throws NodeFailure, InterruptedException {
         TestPlan plan = cluster.plan();
         Seed seed = new Seed(plan.seed());
         // These are Maelstrom's services. In a test of servers, the word means the user's own.
         if (plan.workload().servers().isEmpty()) {
             recorder.info("Starting services: " + String.join(", ", Services.IDS));
         }
-        Services.start(network, id -> seed.fork("service " + id).stream(), recorder::warn);
+        Services.start(network, id -> seed.fork("service " + id).stream(), staleReads, recorder::warn);
         if (plan.faults().backlog() > 0) {
             recorder.info("Up to " + plan.faults().backlog()
                     + " messages wait for a killed node, as in Maelstrom 0.2.5-SNAPSHOT");

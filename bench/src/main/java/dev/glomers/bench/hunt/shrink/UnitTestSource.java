@@ -41,6 +41,9 @@ final class UnitTestSource {
         } else if (latency.meanMillis() > 0) {
             calls.add("latency(Duration.ofMillis(" + latency.meanMillis() + "))");
         }
+        if (plan.settings().environment().hasStaleReads()) {
+            calls.add("staleReads()");
+        }
         if (plan.settings().environment().splitsTcp()) {
             calls.add("splitTcp()");
         }

@@ -1,5 +1,6 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.runner.experiment.ChallengeCase;
 import dev.glomers.bench.input.InvalidTestException;
 import dev.glomers.bench.input.lookup.WorkloadLoader;
 import dev.glomers.bench.plan.TestOption;
@@ -51,6 +52,10 @@ public final class Preflight {
         Set<Problem> problems = new LinkedHashSet<>();
         for (Cell cell : experiment.cells()) {
             for (Unsupported each : unsupported(cell, harness)) {
+                // The official tests need no patch. Without one, SupportedCells skips this further test, and says so.
+                if (each.key.equals(TestOption.STALE_READS.label()) && ChallengeCase.isChallenge(cell)) {
+                    continue;
+                }
                 problems.add(new Problem(
                         experiment.file().toString(),
                         cell.origins().getOrDefault(each.key, Location.START),

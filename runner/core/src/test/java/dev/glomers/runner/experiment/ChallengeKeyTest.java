@@ -38,6 +38,7 @@ final class ChallengeKeyTest {
                         "1-echo",
                         "3a-single-node",
                         "4-g-counter",
+                        "4-g-counter-stale-reads",
                         "other",
                         "6b-uncommitted-v2",
                         "6b-uncommitted-partitioned-v2"),

@@ -1,5 +1,6 @@
 package dev.glomers.bench.sim.service;
 
+import dev.glomers.bench.sim.service.StaleReads.Age;
 import dev.glomers.bench.sim.service.Services.Service;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -37,9 +38,13 @@ final class SequentialStore implements Service {
     }
 
     @Override
-    public Optional<ObjectNode> answer(String client, ObjectNode body) {
+    public Optional<ObjectNode> answer(String client, ObjectNode body, Age age) {
         long oldest = seen.getOrDefault(client, 0L);
-        long drawn = oldest + random.nextLong(newest - oldest + 1);
+        long drawn = switch (age) {
+            case RANDOM -> oldest + random.nextLong(newest - oldest + 1);
+            case OLDEST -> Math.max(oldest, newest - kept + 1);
+            case NEWEST -> newest;
+        };
         KeyValueRequest request = new KeyValueRequest(body, false);
         NavigableMap<Long, JsonNode> ofKey = values.computeIfAbsent(request.key(), key -> new TreeMap<>());
         JsonNode past = at(ofKey, newest - (newest - drawn) % kept);

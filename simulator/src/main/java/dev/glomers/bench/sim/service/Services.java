@@ -1,5 +1,6 @@
 package dev.glomers.bench.sim.service;
 
+import dev.glomers.bench.sim.service.StaleReads.Age;
 import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.sim.NodeMistake;
 import dev.glomers.bench.sim.Packet;
@@ -33,10 +34,12 @@ public final class Services {
     public static final List<String> IDS = List.of("lin-kv", "lin-tso", "lww-kv", "seq-kv");
 
     private final Network network;
+    private final StaleReads staleReads;
     private final Consumer<String> warnings;
 
-    private Services(Network network, Consumer<String> warnings) {
+    private Services(Network network, StaleReads staleReads, Consumer<String> warnings) {
         this.network = network;
+        this.staleReads = staleReads;
         this.warnings = warnings;
     }
 
@@ -46,8 +49,12 @@ public final class Services {
      * @param randomness returns the generator for the service with this id
      * @param warnings receives a line for each request that gets no response
      */
-    public static void start(Network network, Function<String, RandomGenerator> randomness, Consumer<String> warnings) {
-        Services services = new Services(network, warnings);
+    public static void start(
+            Network network,
+            Function<String, RandomGenerator> randomness,
+            StaleReads staleReads,
+            Consumer<String> warnings) {
+        Services services = new Services(network, staleReads, warnings);
         for (String id : IDS) {
             Service service = create(id, randomness.apply(id));
             network.attach(id, packet -> services.receive(id, service, packet));
@@ -66,7 +73,8 @@ public final class Services {
 
     private void receive(String id, Service service, Packet packet) {
         Message request = packet.message();
-        Optional<ObjectNode> response = service.answer(request.src(), request.body());
+        Age age = staleReads.ageFor(id, request.src(), request.body());
+        Optional<ObjectNode> response = service.answer(request.src(), request.body(), age);
         if (response.isPresent()) {
             JsonNode code = response.get().path("code");
             network.stats().services().add(id, request.type(), code.isNumber() ? Long.valueOf(code.longValue()) : null);
@@ -93,13 +101,13 @@ public final class Services {
         /**
          * Returns the body of the response, without {@code in_reply_to}. Empty if the type of the request is unknown.
          */
-        Optional<ObjectNode> answer(String client, ObjectNode request);
+        Optional<ObjectNode> answer(String client, ObjectNode request, Age age);
     }
 
     /** Answers {@code {"type": "ts"}} with {@code {"type": "ts_ok", "ts": t}}, where t is 0, 1, 2 and so on. */
     private static Service timestamps() {
         long[] next = {0};
-        return (client, request) -> request.path("type").asString("").equals("ts")
+        return (client, request, age) -> request.path("type").asString("").equals("ts")
                 ? Optional.of(Json.body("ts_ok").put("ts", next[0]++))
                 : Optional.empty();
     }

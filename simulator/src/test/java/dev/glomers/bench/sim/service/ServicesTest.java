@@ -3,6 +3,7 @@ package dev.glomers.bench.sim.service;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.sim.service.StaleReads.Age;
 import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.sim.Networks;
 import dev.glomers.bench.sim.Packet;
@@ -36,11 +37,15 @@ class ServicesTest {
     }
 
     private static String ask(Service service, String client, String json) {
-        return service.answer(client, body(json)).map(JsonNode::toString).orElse("none");
+        return service.answer(client, body(json), Age.RANDOM).map(JsonNode::toString).orElse("none");
     }
 
     private static long read(Service service, String client) {
-        return service.answer(client, body("{\"type\":\"read\",\"key\":\"x\"}"))
+        return read(service, client, Age.RANDOM);
+    }
+
+    private static long read(Service service, String client, Age age) {
+        return service.answer(client, body("{\"type\":\"read\",\"key\":\"x\"}"), age)
                 .orElseThrow()
                 .path("value")
                 .asLong(-1);
@@ -60,7 +65,7 @@ class ServicesTest {
         Network network = network(loop, 0);
         List<String> warnings = new ArrayList<>();
         RandomGenerator oneReplica = () -> 0;
-        Services.start(network, service -> oneReplica, warnings::add);
+        Services.start(network, service -> oneReplica, new StaleReads(false), warnings::add);
         List<String> answers = new ArrayList<>();
         network.attach("n1", packet -> answers.add(new String(packet.json(), StandardCharsets.UTF_8)));
         List<String> transcript = transcript(id);
@@ -103,7 +108,7 @@ class ServicesTest {
     void servicesAreServersWithTheLatencyOfServers() throws Exception {
         VirtualEventLoop loop = new VirtualEventLoop();
         Network network = network(loop, 50);
-        Services.start(network, id -> new SplittableRandom(1), warning -> {});
+        Services.start(network, id -> new SplittableRandom(1), new StaleReads(false), warning -> {});
         List<Long> answeredAt = new ArrayList<>();
         network.attach("n1", packet -> answeredAt.add(loop.nowNanos()));
         network.send(new Packet(
@@ -247,6 +252,50 @@ class ServicesTest {
                 shown.add(read(service, "n1"));
             }
             assertEquals(2, shown.size(), "seed " + seed);
+        }
+    }
+
+    @Test
+    void theOldestAnswerOfSeqKvIsAKeptStateThatTheNodeHasNotPassed() {
+        Service service = Services.create("seq-kv", new SplittableRandom(1));
+        write(service, "n0", 1);
+        assertEquals(-1, read(service, "n1", Age.OLDEST));
+        assertEquals(1, read(service, "n1", Age.NEWEST));
+        write(service, "n0", 2);
+        assertEquals(1, read(service, "n1", Age.OLDEST));
+        assertEquals(2, read(service, "n0", Age.OLDEST));
+
+        for (int value = 3; value <= 100; value++) {
+            write(service, "n0", value);
+        }
+        assertEquals(69, read(service, "n1", Age.OLDEST));
+    }
+
+    @Test
+    void theOldestAnswerOfLwwKvLacksTheLastWrite() {
+        Service service = Services.create("lww-kv", new SplittableRandom(1));
+        for (int value = 1; value <= 50; value++) {
+            write(service, "n0", value);
+            assertTrue(read(service, "n0", Age.OLDEST) < value, "write " + value);
+        }
+    }
+
+    @Test
+    void answersAreOldOnlyWhileAClientWaitsAndUntilTheNodeInsists() {
+        StaleReads rule = new StaleReads(true);
+        ObjectNode read = body("{\"type\":\"read\",\"key\":\"x\"}");
+        rule.begin("poll");
+        assertEquals(Age.NEWEST, rule.ageFor("seq-kv", "n0", read));
+
+        for (int round = 0; round < 2; round++) {
+            Runnable end = rule.begin("read");
+            for (int i = 0; i < StaleReads.MAX_OLD_ANSWERS; i++) {
+                assertEquals(Age.OLDEST, rule.ageFor("seq-kv", "n0", read));
+            }
+            assertEquals(Age.NEWEST, rule.ageFor("seq-kv", "n0", read));
+            assertEquals(Age.OLDEST, rule.ageFor("seq-kv", "n1", read));
+            end.run();
+            assertEquals(Age.NEWEST, rule.ageFor("seq-kv", "n1", read));
         }
     }
 
