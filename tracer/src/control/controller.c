@@ -59,7 +59,7 @@ static size_t taken;
 
 static struct idle_state idle_until(nanos next) {
     return (struct idle_state){
-        .next_deadline = next, .unread_input = queued_input_length(), .time = step_time, .input_lines = input_lines};
+        .next_deadline = next, .unread_input = unread_input_length(), .time = step_time, .input_lines = input_lines};
 }
 
 // A segment may arrive at any time once the node has an IP socket, so the controller's promises no longer hold.

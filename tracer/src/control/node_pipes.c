@@ -11,6 +11,7 @@
 
 #include <fcntl.h>
 #include <string.h>
+#include <sys/ioctl.h>
 #include <unistd.h>
 
 // A longer line is emitted in parts of this length.
@@ -80,6 +81,12 @@ void close_input(void) {
 }
 
 size_t queued_input_length(void) { return input.length; }
+
+size_t unread_input_length(void) {
+    int in_pipe = 0;
+    if (input_fd >= 0 && ioctl(input_fd, FIONREAD, &in_pipe)) fail("FIONREAD");
+    return input.length + in_pipe;
+}
 
 // A pipe is full when each of its pages is in use, and two successive pages hold at least one page of data. Linux
 // gives a user who has many large pipes only small ones, so the size may be less than PIPE_SIZE.

@@ -23,6 +23,9 @@ void close_input(void);
 // Returns the number of bytes that are queued because they did not fit into the node's stdin.
 size_t queued_input_length(void);
 
+// Returns the number of bytes that the node has not read: those in its stdin, and the queued ones.
+size_t unread_input_length(void);
+
 // Reads once from stdout and stderr, and emits the complete lines. Returns how many bytes came from pipes
 // that may have been full, and for which a writer may therefore be waiting.
 size_t emit_node_output(void);

@@ -73,7 +73,7 @@ bool is_debugger_command(const char *line, const char *end);
 // Describes a node whose threads all wait.
 struct idle_state {
     nanos next_deadline;  // The node has something to do at this time, or NEVER.
-    size_t unread_input;  // This many bytes of input did not fit into its stdin yet.
+    size_t unread_input;  // It has not read this many bytes of input yet.
     nanos time;           // The node was asked to run at this time.
     int input_lines;      // It has been given this many lines so far.
 };

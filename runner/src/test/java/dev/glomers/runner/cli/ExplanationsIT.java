@@ -95,6 +95,17 @@ class ExplanationsIT {
     }
 
     @Test
+    void silentNodesThatGoOnReadingAreNotToldToRead() throws IOException {
+        Path node = Path.of("src/test/resources/nodes/forgets.py").toAbsolutePath();
+        String options = "{node-count: 2, latency: 20, rate: 10, time-limit: 4}";
+
+        String screen = glomers("test", "broadcast", node.toString(), options, "--seed", "1");
+
+        assertSays(screen, "have sent nothing since their requests");
+        assertOmits(screen, "loop that reads");
+    }
+
+    @Test
     void mutedNodesAreNotSaidToWait() throws IOException {
         String options = "{node-count: 5, time-limit: 8, rate: 10, nemesis: partition}";
         String screen = run("broadcast", MUTED_NODE.toString(), options);

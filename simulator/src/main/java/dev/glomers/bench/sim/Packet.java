@@ -37,6 +37,7 @@ public final class Packet {
     private boolean isShared;
     private Segment.@Nullable Kind segmentKind;
     private boolean isUnreadable;
+    private boolean isLeftInStdin;
     private int payloadBytes;
 
     /** A message as {@link Json#encode} writes it. */
@@ -225,6 +226,18 @@ public final class Packet {
 
     public int index() {
         return index;
+    }
+
+    /**
+     * Whether its receiver had not read it when the next message arrived, or when the test ended. Only the tracer sees this,
+     * so it is false for any other node.
+     */
+    public boolean isLeftInStdin() {
+        return isLeftInStdin;
+    }
+
+    public void setLeftInStdin(boolean isLeft) {
+        isLeftInStdin = isLeft;
     }
 
     /** Remembers the packet's index in a journal, which finds it there again without a map. */

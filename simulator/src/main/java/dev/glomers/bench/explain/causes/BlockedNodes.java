@@ -26,15 +26,33 @@ record BlockedNodes(Scene scene, MessageJournal journal) {
             return Optional.empty();
         }
         for (Map.Entry<String, String> wait : waitsFor.entrySet()) {
-            if (wait.getKey().equals(waitsFor.get(wait.getValue()))) {
-                return Optional.of(
-                        Hint.KEEP_READING.after("%s and %s have sent nothing since their requests to each other"
-                                .formatted(wait.getKey(), wait.getValue())));
+            String node = wait.getKey();
+            String peer = wait.getValue();
+            if (node.equals(waitsFor.get(peer))) {
+                return Optional.of(Hint.KEEP_READING.afterIf(
+                        mayWaitInItsLoop(node) && mayWaitInItsLoop(peer),
+                        "%s and %s have sent nothing since their requests to each other".formatted(node, peer)));
             }
         }
         String node = waitsFor.firstKey();
         return Optional.of(Hint.KEEP_READING.afterIf(
-                !hasOtherObstacle(node), node + " has sent nothing since its request to " + waitsFor.get(node)));
+                mayWaitInItsLoop(node), node + " has sent nothing since its request to " + waitsFor.get(node)));
+    }
+
+    private boolean mayWaitInItsLoop(String node) {
+        return hasStoppedReading(node) && !hasOtherObstacle(node);
+    }
+
+    /** Whether the node has left the last request of a client unread, and all that came after it. */
+    private boolean hasStoppedReading(String node) {
+        boolean hasStopped = false;
+        for (MessageJournal.Event event : journal.events()) {
+            Message message = event.message();
+            if (!event.isSend() && message.dest().equals(node)) {
+                hasStopped = message.packet().isLeftInStdin() && (hasStopped || Packet.isClient(message.src()));
+            }
+        }
+        return hasStopped;
     }
 
     /** Whether the node got its last response, and has read others before. It may then wait for a lock, or loop. */

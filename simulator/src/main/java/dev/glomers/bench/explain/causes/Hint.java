@@ -30,7 +30,10 @@ enum Hint {
 
     /** The node was restarted between having something and lacking it. */
     STORE_DURABLY("a restart empties the node's memory, so store %s durably before responding"),
-    /** A node fell silent with a request of its own, and either got no response, or had never got past such a request. */
+    /**
+     * A node fell silent with a request of its own, and left its stdin unread. It either got no response, or had never got past
+     * such a request.
+     */
     KEEP_READING("if the loop that reads messages waits for this response, wait for it elsewhere"),
     /** All unanswered requests came right behind another message, which chance does not explain. */
     HANDLE_EACH_LINE(

@@ -79,6 +79,7 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
     private long sentCommands = START_COMMAND;
     private long completedCommands;
     private long receivedInputs;
+    private List<Packet> lastInput = List.of();
 
     /** The command that has already carried the next message, or {@link #NO_COMMAND}. */
     private long earlyCommand = NO_COMMAND;
@@ -197,6 +198,7 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
             awaitCompletion(sentCommands);
         }
         receivedInputs++;
+        lastInput = messages;
         long command = earlyCommand == NO_COMMAND
                 ? send(new TracerCommand.Input(life.nowNanos(), input(messages), false))
                 : earlyCommand;
@@ -311,6 +313,7 @@ public final class TracedNode implements RunningNode, NodeThreads.Tracer {
         checkIsInStep(idle);
         program.observers().threads().afterStep();
         scheduleDeadline(idle.nextDeadlineNanos());
+        lastInput.forEach(message -> message.setLeftInStdin(idle.unreadBytes() > 0));
         if (idle.unreadBytes() > MAX_UNREAD_BYTES) {
             report.endedForUnreadInput(idle.unreadBytes());
             tracer.kill();

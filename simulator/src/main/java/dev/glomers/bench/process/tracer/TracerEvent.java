@@ -12,7 +12,7 @@ sealed interface TracerEvent {
      *
      * @param completesCommand false if the node is running ahead, and another step of the same command follows
      * @param nextDeadlineNanos when the node has something to do again, or -1 if it only waits for input
-     * @param unreadBytes how much input did not fit into the node's stdin
+     * @param unreadBytes how much of its input the node has not read
      * @param stepNanos the time of the step that has ended
      * @param inputLines how many lines the node had been given by then
      */

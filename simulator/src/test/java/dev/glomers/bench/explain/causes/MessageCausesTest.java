@@ -28,6 +28,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each test has the messages of a node with one mistake. */
 final class MessageCausesTest {
+    private static final String KEEP_READING =
+            "\nHint: if the loop that reads messages waits for this response, wait for it elsewhere.";
+
     private long now;
     private final MessageJournal journal = new MessageJournal(() -> now);
     private final Script script = new Script();
@@ -72,35 +75,53 @@ final class MessageCausesTest {
         return MessageCauses.find(scene, journal, anomalies, false).orElse("");
     }
 
-    @Test
-    void nodesThatWaitForEachOtherAreNamed() {
+    /** A client's request, long after all other messages. */
+    private void askLate(String node, boolean isRead) {
+        Packet request = lost(5000, "c0", node, "'read','msg_id':2");
+        request.setLeftInStdin(!isRead);
+        journal.received(request);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void nodesThatWaitForEachOtherAreNamedAndToldToReadOnlyIfTheyDoNot(boolean areReading) {
         script.call(100, 10, OpType.INFO, 0, "broadcast", 7L);
         send(100, "c0", "n0", "'broadcast','message':7,'msg_id':1");
         send(100, "c1", "n1", "'broadcast','message':8,'msg_id':1");
         send(101, "n0", "n1", "'broadcast','message':7,'msg_id':2");
         send(101, "n1", "n0", "'broadcast','message':8,'msg_id':2");
         assertEquals("", cause(false));
-        send(5000, "c0", "n0", "'read','msg_id':2");
-        send(5000, "c1", "n1", "'read','msg_id':2");
-        String fix = "\nHint: if the loop that reads messages waits for this response, wait for it elsewhere.";
-        assertEquals("n0 and n1 have sent nothing since their requests to each other." + fix, cause(false));
+        askLate("n0", areReading);
+        askLate("n1", areReading);
+        String hint = areReading ? "" : KEEP_READING;
+        assertEquals("n0 and n1 have sent nothing since their requests to each other." + hint, cause(false));
         send(5001, "n0", "c0", "'read_ok','in_reply_to':2");
-        assertEquals(
-                "n1 has sent nothing since its request to n0.\nHint: if the loop that reads messages waits for this response, wait for it elsewhere.",
-                cause(false));
-        send(5002, "n1", "c1", "'read_ok','in_reply_to':2");
+        assertEquals("n1 has sent nothing since its request to n0." + hint, cause(false));
+        send(5002, "n1", "c0", "'read_ok','in_reply_to':2");
         assertEquals("", cause(false));
     }
 
-    @Test
-    void aNodeThatDoesNotReadTheAnswerOfAServiceIsNamed() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNodeThatIsSilentAfterTheAnswerOfAServiceIsToldToReadOnlyIfItDoesNot(boolean isReading) {
         script.call(100, 10, OpType.INFO, 0, "read", null);
         ask(100, "n0", "lin-kv", 1, "'read','key':'x'", "'read_ok','value':3");
-        send(5000, "c0", "n0", "'read','msg_id':2");
+        askLate("n0", isReading);
         assertEquals(
-                "n0 has sent nothing since its request to lin-kv.\n"
-                        + "Hint: if the loop that reads messages waits for this response, wait for it elsewhere.",
-                cause(false));
+                "n0 has sent nothing since its request to lin-kv." + (isReading ? "" : KEEP_READING), cause(false));
+    }
+
+    @Test
+    void nodesThatHaveGotPastEachOthersResponsesBeforeAreNotToldToRead() {
+        script.call(100, 10, OpType.INFO, 0, "read", null);
+        ask(100, "n0", "n1", 1, "'share'", "'share_ok'");
+        ask(110, "n1", "n0", 1, "'share'", "'share_ok'");
+        // Both responses are also the last requests.
+        ask(200, "n0", "n1", 2, "'share'", "'share_ok','msg_id':3");
+        send(210, "n0", "n1", "'share_ok','in_reply_to':3,'msg_id':4");
+        askLate("n0", false);
+        askLate("n1", false);
+        assertEquals("n0 and n1 have sent nothing since their requests to each other.", cause(false));
     }
 
     @Test
