@@ -2,6 +2,7 @@
 @import dev.glomers.runner.archive.CellRecord
 @import dev.glomers.runner.report.MarkdownTables
 @import dev.glomers.runner.report.Page
+@import dev.glomers.runner.report.RunConclusion
 @import dev.glomers.runner.report.RunWarnings
 @import dev.glomers.runner.report.answer.Answer
 @import dev.glomers.runner.report.answer.Finding
@@ -16,6 +17,11 @@
 
 ${manifest.question()}
 
+!{String metNothing = RunConclusion.faultsThatMetNothing(page.variation().cells()).orElse("");}
+@if(!metNothing.isEmpty())
+${metNothing}
+
+@endif
 @for(Answer answer : page.answers().stream().limit(3).toList())
 @if(!answer.name().isEmpty())
 #### ${answer.name()}

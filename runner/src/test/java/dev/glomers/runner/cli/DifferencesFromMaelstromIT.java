@@ -103,7 +103,8 @@ class DifferencesFromMaelstromIT {
                 """);
 
         assertEquals(ExitCode.MET.code(), printed.exitCode(), printed::toString);
-        assertKinds(CellWarning.Kind.UNTESTED_FAULT);
+        assertKinds();
+        assertSays(printed, "the fault partition affected no message");
         assertSays(printed, "that dropped no messages");
         assertCommands(0, printed);
     }

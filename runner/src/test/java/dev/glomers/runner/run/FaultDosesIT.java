@@ -38,7 +38,7 @@ final class FaultDosesIT {
 
     private Run run(String experiment) throws IOException {
         Path file = Files.writeString(folder.resolve("doses.yaml"), "question: What do faults do?\n" + experiment);
-        screen = glomers("run", file.toString(), "--no-shrink").replaceAll("\\s+", " ");
+        screen = glomers("run", file.toString(), "--no-shrink", "--summary=" + folder.resolve("summary.md")).replaceAll("\\s+", " ");
         return Archive.read(Archive.open(folder.resolve("results")).runs().get(0));
     }
 
@@ -151,10 +151,22 @@ final class FaultDosesIT {
                 run.cells().get(1).status());
     }
 
-    @Test
-    void theScreenSaysThatAFaultMetNothing() throws IOException {
-        run("workload: echo\nnode: echo\noptions: {time-limit: 5, nemesis: loss}\nrepeats: 2");
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "options: {time-limit: 5, nemesis: loss}",
+                "cases: [{name: calm, expectations: {ok-fraction: '> 1'}}, {name: lossy, options: {nemesis: loss}}]"
+            })
+    void theScreenAndTheReportsSayThatAFaultMetNothing(String tests) throws IOException {
+        Run run = run("workload: echo\nnode: echo\n" + tests);
 
-        assertTrue(screen.contains("In 2 tests, the fault loss affected no message"), screen);
+        String sentence = "In 1 test, the fault loss affected no message, so that test says nothing about it.";
+        assertTrue(screen.contains(sentence), screen);
+        for (Path file : List.of(
+                run.directory().resolve("report.md"),
+                run.directory().resolve("report.html"),
+                folder.resolve("summary.md"))) {
+            assertTrue(Files.readString(file).contains(sentence), file::toString);
+        }
     }
 }

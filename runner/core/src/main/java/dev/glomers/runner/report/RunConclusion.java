@@ -1,5 +1,7 @@
 package dev.glomers.runner.report;
 
+import dev.glomers.bench.check.evidence.BasisText;
+import java.util.Objects;
 import static java.util.stream.Collectors.joining;
 
 import dev.glomers.checkers.text.Cut;
@@ -60,6 +62,7 @@ public record RunConclusion(
                     "Other programs kept the machine busy during %s, so limits that were missed there are not judged."
                             .formatted(Plural.of(disturbed, "test")));
         }
+        faultsThatMetNothing(cells).ifPresent(sentences::add);
         Reuse.origins(variation.run()).ifPresent(sentences::add);
         RunVerdict verdict = RunVerdict.of(cells);
         Optional<String> ownHeadline = tuned.map(TunedRun::headline).or(() -> nodes.map(NodeTable::headline));
@@ -81,6 +84,12 @@ public record RunConclusion(
                 failures,
                 misses(listed),
                 StatusMark.count(cells));
+    }
+
+    /** The sentence of screens and reports about the valid tests in which a fault affected no message. */
+    public static Optional<String> faultsThatMetNothing(List<CellRecord> cells) {
+        return BasisText.metNothing(
+                cells.stream().map(CellRecord::basis).filter(Objects::nonNull).toList());
     }
 
     public List<FailedTests> firstFailures() {

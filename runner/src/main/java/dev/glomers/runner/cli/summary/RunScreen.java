@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.summary;
 
+import dev.glomers.runner.report.RunConclusion;
 import static dev.glomers.runner.support.TextTable.text;
 import static java.util.stream.Collectors.toSet;
 
@@ -335,12 +336,15 @@ public record RunScreen(Terminal terminal, Run run) {
         // A test that has failed as expected does not record its faults, so the gaps are only those of the others.
         String gaps = isSingle || bases.isEmpty()
                 ? ""
-                : BasisText.metNothing(bases)
-                        + BasisText.notTested(bases, bases.size() == run.cells().size() ? "" : " in the valid tests");
+                : BasisText.notTested(bases, bases.size() == run.cells().size() ? "" : " in the valid tests");
+        String summary = verdict()
+                + RunConclusion.faultsThatMetNothing(run.cells())
+                        .map(sentence -> " " + sentence)
+                        .orElse("");
         String verdict = switch (outcome) {
-            case MET -> (run.cells().stream().anyMatch(RunScreen::hasProblem) ? "" : "✓ ") + verdict() + gaps;
-            case NOT_JUDGED -> "? " + verdict();
-            default -> "✗ " + verdict();
+            case MET -> (run.cells().stream().anyMatch(RunScreen::hasProblem) ? "" : "✓ ") + summary + gaps;
+            case NOT_JUDGED -> "? " + summary;
+            default -> "✗ " + summary;
         };
         terminal.text(verdict, style(outcome));
     }

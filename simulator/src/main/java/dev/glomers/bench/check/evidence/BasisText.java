@@ -1,5 +1,6 @@
 package dev.glomers.bench.check.evidence;
 
+import java.util.Optional;
 import dev.glomers.bench.check.evidence.VerdictBasis.Checked;
 import dev.glomers.bench.check.evidence.VerdictBasis.FaultCount;
 import dev.glomers.bench.check.evidence.VerdictBasis.Operations;
@@ -124,8 +125,8 @@ public final class BasisText {
         return " that dropped " + (messages == 0 ? "no messages" : Plural.of(messages, "message"));
     }
 
-    /** Says in how many of these tests a fault affected no message, with a space before it. Empty if there are none. */
-    public static String metNothing(List<VerdictBasis> all) {
+    /** Says in how many of these tests a fault affected no message. Empty if there are none. */
+    public static Optional<String> metNothing(List<VerdictBasis> all) {
         List<String> faults = all.stream()
                 .flatMap(basis -> basis.faults().stream())
                 .filter(FaultCount::metNothing)
@@ -136,12 +137,12 @@ public final class BasisText {
                 .filter(basis -> basis.faults().stream().anyMatch(FaultCount::metNothing))
                 .count();
         return faults.isEmpty()
-                ? ""
-                : " In %s, %s affected no message, so %s nothing about it."
+                ? Optional.empty()
+                : Optional.of("In %s, %s affected no message, so %s nothing about it."
                         .formatted(
                                 Plural.of(tests, "test"),
                                 faults.size() == 1 ? "the fault " + faults.get(0) : "a network fault",
-                                tests == 1 ? "that test says" : "these tests say");
+                                tests == 1 ? "that test says" : "these tests say"));
     }
 
     /** The second sentence, with a space before it. Empty if nothing is missing. */
