@@ -102,6 +102,29 @@ final class NodeDirectoryIT {
     }
 
     /** Such a node draws random peers until it has three, which never ends among fewer than four nodes. */
+    /** Each solves challenge 1, has a mistake in its handler for challenge 2, and ends as it does for an unknown request. */
+    @ParameterizedTest
+    @ValueSource(strings = {"lookup.py", "logged.py", "lookup.js"})
+    void aHandlerThatCrashesIsTestedButAMissingOneIsNot(String file) throws IOException {
+        needs(file.endsWith(".js") ? Need.NODE_JS : Need.PYTHON);
+        executable(file, Files.readString(Path.of("src/test/resources/nodes/crashing-handlers", file)));
+
+        Said said = plan();
+
+        assertTrue(said.text().contains("  1,2  " + file + "\n"), said.text());
+    }
+
+    @Test
+    void siblingsAreMatchedByTheLetterInWhichTheyDiffer() throws IOException {
+        node("broadcast/sol-a.py", BROADCAST);
+        node("broadcast/sol-b.py", BROADCAST);
+
+        Said said = plan("--only", "3a,3b");
+
+        assertTrue(said.text().contains("  3a  broadcast/sol-a.py\n"), said.text());
+        assertTrue(said.text().contains("  3b  broadcast/sol-b.py\n"), said.text());
+    }
+
     @Test
     void aProbeHasAsManyNodesAsItsChallenge() throws IOException {
         node("first/main", ECHO);

@@ -1,5 +1,10 @@
 package dev.glomers.bench.session;
 
+import dev.glomers.bench.process.nodelog.ConstantText;
+import java.util.Collections;
+import dev.glomers.bench.process.LogTail;
+import java.util.Map;
+import java.util.TreeMap;
 import dev.glomers.bench.client.WorkloadClient;
 import dev.glomers.bench.plan.DatedInputs;
 import dev.glomers.bench.plan.Launch;
@@ -41,7 +46,11 @@ public final class NodeProbe {
     private final Optional<Path> usedFiles;
     private final boolean isVirtual = TracerProgram.ourProblem().isEmpty();
     private final Set<RunningNode> processes = new LinkedHashSet<>();
+    private final Map<String, LogTail> logs = Collections.synchronizedMap(new TreeMap<>());
     private volatile boolean hasLogged;
+    /** The node that got the single request. */
+    private String receiver = "";
+
     private boolean hasAnsweredInit;
     private Optional<ObjectNode> response = Optional.empty();
     private @Nullable TestResult result;
@@ -65,12 +74,15 @@ public final class NodeProbe {
     /** Sends one request after {@code init}. Its body is JSON without a {@code msg_id}. */
     public static NodeProbe ofRequest(String body, Launch program, int nodes, Optional<Path> usedFiles) {
         NodeProbe probe = new NodeProbe(usedFiles);
-        WorkloadClient client = (op, exchange) -> exchange.client()
-                .messages()
-                .call(exchange.node(), (ObjectNode) Json.parse(body), RESPONSE_TIMEOUT.toNanos(), answer -> {
-                    probe.response = answer;
-                    exchange.ok(null);
-                });
+        WorkloadClient client = (op, exchange) -> {
+            probe.receiver = exchange.node();
+            exchange.client()
+                    .messages()
+                    .call(exchange.node(), (ObjectNode) Json.parse(body), RESPONSE_TIMEOUT.toNanos(), answer -> {
+                        probe.response = answer;
+                        exchange.ok(null);
+                    });
+        };
         Workload once = Workload.of(() -> client, Generators.once(Plan.invoke("probe", null)), UNCHECKED);
         return probe.run(new NamedWorkload("probe", "probe", Optional.empty(), options -> once), program, nodes);
     }
@@ -93,6 +105,23 @@ public final class NodeProbe {
     /** The response to the single request. */
     public Optional<ObjectNode> response() {
         return response;
+    }
+
+    /**
+     * What the receiver of the single request said went wrong: the last error of its runtime with its place, or else the text
+     * of its error response, or else its last line on stderr if a node has ended. It may be empty.
+     */
+    public String error() {
+        LogTail log = logs.getOrDefault(receiver, new LogTail());
+        return log.panic()
+                .map(panic -> panic.site() + " " + panic.message())
+                .or(() -> response.map(body -> body.path("text").asString("")))
+                .orElseGet(() -> exitStatus().isPresent() ? log.inShort() : "");
+    }
+
+    /** Whether two results of {@link #error} differ only in data, such as times, numbers and quoted values. */
+    public static boolean areSameError(String one, String other) {
+        return ConstantText.of(one).equals(ConstantText.of(other));
     }
 
     public TestResult result() {
@@ -140,7 +169,12 @@ public final class NodeProbe {
 
         @Override
         public TestNode.NodeLog nodeLog(String id) {
-            return line -> hasLogged = true;
+            LogTail log = new LogTail();
+            logs.put(id, log);
+            return line -> {
+                hasLogged = true;
+                log.add(line);
+            };
         }
     }
 }

@@ -49,11 +49,13 @@ final class Assignment {
             if (takers.isEmpty()) {
                 takers = standIns(workload);
             }
-            Map<Candidate, ProgramName> names = new LinkedHashMap<>();
-            takers.forEach(program -> names.put(program.candidate(), name(program)));
             List<Challenge> challenges = all.stream()
                     .filter(each -> each.workload().equals(workload))
                     .toList();
+            List<ProgramName> siblings = takers.stream().map(this::name).toList();
+            Map<Candidate, ProgramName> names = new LinkedHashMap<>();
+            takers.forEach(
+                    program -> names.put(program.candidate(), name(program).among(siblings, challenges)));
             shares.putAll(new NameRanking(challenges, names).share());
         }
         Map<Challenge, List<Candidate>> chosen = new LinkedHashMap<>();

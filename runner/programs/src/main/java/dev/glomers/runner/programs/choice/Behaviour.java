@@ -1,5 +1,9 @@
 package dev.glomers.runner.programs.choice;
 
+import dev.glomers.bench.session.NodeProbe;
+import dev.glomers.wire.Json;
+import tools.jackson.databind.node.ObjectNode;
+import java.util.regex.Pattern;
 import dev.glomers.bench.process.os.DryRun;
 import dev.glomers.bench.workload.Workloads;
 import java.util.Collection;
@@ -39,7 +43,7 @@ final class Behaviour {
     private static final Map<String, String> LOOKALIKES = Map.of("g-counter", SET, REGISTERS, LISTS);
 
     private static final String UNKNOWN_REQUEST = "{\"type\": \"glomers_probe\"}";
-    private static final Reaction NOT_SUPPORTED = new Reaction(Way.REFUSES, 10);
+    private static final int NOT_SUPPORTED = 10;
 
     private enum Way {
         ACKNOWLEDGES,
@@ -49,8 +53,15 @@ final class Behaviour {
         COMPUTES
     }
 
-    /** @param code the code of the error, or the exit status */
-    private record Reaction(Way way, int code) {}
+    /**
+     * @param code the code of the error, or the exit status
+     * @param error what the node said about it; may be empty
+     */
+    private record Reaction(Way way, int code, String error) {
+        boolean is(Way otherWay, int otherCode) {
+            return way == otherWay && code == otherCode;
+        }
+    }
 
     private final Candidate candidate;
     private final Probes probes;
@@ -177,7 +188,7 @@ final class Behaviour {
         // The reads of lin-kv accept any value, so they show nothing.
         boolean hasRead =
                 !workload.equals("lin-kv") && !Collections.disjoint(probe.succeeded(), List.of("read", "poll"));
-        if (!hasRead && !standsOut(workload, reactionTo(workload, request))) {
+        if (!hasRead && !standsOut(workload, request)) {
             return false;
         }
         List<String> lookalikes = Stream.ofNullable(LOOKALIKES.get(workload)).toList();
@@ -185,14 +196,34 @@ final class Behaviour {
         return Collections.disjoint(answered(), lookalikes);
     }
 
-    private boolean standsOut(String workload, Reaction reaction) throws InterruptedException {
-        if (reaction.equals(NOT_SUPPORTED)) {
+    private boolean standsOut(String workload, String request) throws InterruptedException {
+        Reaction reaction = reactionTo(workload, request);
+        if (reaction.is(Way.REFUSES, NOT_SUPPORTED)) {
             return false;
         }
         Reaction usual = reactionTo(workload, UNKNOWN_REQUEST);
+        if (reaction.is(usual.way(), usual.code())) {
+            return !reaction.error().equals(usual.error()) && hasOwnError(workload, request);
+        }
         // Programs that share one type for all messages ignore those of the others, and fail to parse any further one.
-        boolean isOnlyParsed = usual.way() == Way.EXITS && reaction.way() == Way.IGNORES;
-        return !reaction.equals(usual) && !isOnlyParsed;
+        return usual.way() != Way.EXITS || reaction.way() != Way.IGNORES;
+    }
+
+    /**
+     * Whether the request causes another error than it does with an unknown type, as it does if its handler crashes. An
+     * error may quote the request, or its beginning, so both have the same fields and the same length.
+     */
+    private boolean hasOwnError(String workload, String request) throws InterruptedException {
+        ObjectNode body = (ObjectNode) Json.parse(request);
+        String type = body.path("type").asString();
+        String unknownType = "z".repeat(type.length());
+        String own = reactionTo(workload, request).error();
+        String usual =
+                reactionTo(workload, Json.text(body.put("type", unknownType))).error();
+        Pattern eitherType = Pattern.compile(type + "|" + unknownType, Pattern.CASE_INSENSITIVE);
+        return !NodeProbe.areSameError(
+                eitherType.matcher(own).replaceAll("type"),
+                eitherType.matcher(usual).replaceAll("type"));
     }
 
     private Reaction reactionTo(String workload, String request) throws InterruptedException {
@@ -200,7 +231,7 @@ final class Behaviour {
         if (reaction == null) {
             reaction = probes.withRequest(candidate, workload, request)
                     .map(Behaviour::reactionIn)
-                    .orElse(new Reaction(Way.COMPUTES, 0));
+                    .orElse(new Reaction(Way.COMPUTES, 0, ""));
             reactions.put(request, reaction);
         }
         return reaction;
@@ -209,9 +240,11 @@ final class Behaviour {
     private static Reaction reactionIn(Probe probe) {
         Probe.Response response = probe.response();
         if (response != null) {
-            return new Reaction(response.isError() ? Way.REFUSES : Way.ACKNOWLEDGES, response.code());
+            return new Reaction(response.isError() ? Way.REFUSES : Way.ACKNOWLEDGES, response.code(), probe.error());
         }
         Integer status = probe.exitStatus();
-        return status == null ? new Reaction(Way.IGNORES, 0) : new Reaction(Way.EXITS, status);
+        return status == null
+                ? new Reaction(Way.IGNORES, 0, probe.error())
+                : new Reaction(Way.EXITS, status, probe.error());
     }
 }

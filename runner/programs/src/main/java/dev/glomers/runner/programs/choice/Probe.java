@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param succeeded those of them of which one has succeeded
  * @param content what the successful responses had
  * @param response null unless a single request was sent and answered
+ * @param error see {@link NodeProbe#error}
  */
 public record Probe(
         boolean hasAnsweredInit,
@@ -31,7 +32,8 @@ public record Probe(
         List<String> sent,
         List<String> succeeded,
         List<Content> content,
-        @Nullable Response response) {
+        @Nullable Response response,
+        String error) {
     /** A node that only repeats each request also completes transactions, so some workloads need one of these. */
     public enum Content {
         ELEMENT,
@@ -61,7 +63,8 @@ public record Probe(
                         .map(body -> new Response(
                                 body.path("type").asString("").equals("error"),
                                 body.path("code").asInt(0)))
-                        .orElse(null));
+                        .orElse(null),
+                ended.error());
     }
 
     private static Content contentOf(@Nullable Object element) {

@@ -1,5 +1,6 @@
 package dev.glomers.runner.programs.choice;
 
+import java.util.Collection;
 import dev.glomers.runner.programs.project.Project;
 import dev.glomers.runner.programs.project.Projects;
 import java.nio.file.Path;
@@ -12,8 +13,9 @@ import java.util.regex.Pattern;
  * What a program's path says about the challenge that it solves.
  *
  * @param path relative to the directory of all programs, and without the file's extension
+ * @param letter that of a challenge, if only it tells the name from a sibling's; otherwise empty
  */
-record ProgramName(String path) {
+record ProgramName(String path, String letter) {
     private static final Pattern WORD = Pattern.compile("[A-Z]?[a-z]+|[A-Z]+(?![a-z])");
     /** {@code 3d}, {@code 03-d}, {@code challenge3de}, and {@code 5c2} for a second solution of 5c */
     private static final Pattern NUMBERED =
@@ -54,7 +56,45 @@ record ProgramName(String path) {
                 .replaceFirst("(?:\\ba\\.out|\\.[a-z]+)$", "");
         String spelled = EFFICIENT.matcher(path).replaceAll("$1fficient");
         String split = ID_BEFORE_WORD.matcher(spelled).replaceAll("$0-");
-        return new ProgramName(PART.matcher(split).replaceAll(part -> part.group(2) == null ? "$1-ii" : "$1-i"));
+        return new ProgramName(PART.matcher(split).replaceAll(part -> part.group(2) == null ? "$1-ii" : "$1-i"), "");
+    }
+
+    /**
+     * This name beside those of the other programs for its workload. Alone, the c of {@code broadcast/sol-c} may mean
+     * anything. Beside {@code broadcast/sol-b}, it means 3c. But {@code 3d-a} and {@code 3d-b} are two solutions of 3d.
+     *
+     * @param challenges all of that workload
+     */
+    ProgramName among(Collection<ProgramName> names, List<Challenge> challenges) {
+        List<String> letters = challenges.stream()
+                .filter(challenge -> challenge.letters().length() == 1)
+                .filter(challenge -> fit(challenge, challenges) != Fit.OTHER_CHALLENGE)
+                .map(Challenge::letters)
+                .toList();
+        for (String own : letters) {
+            for (String other : letters) {
+                if (!own.equals(other) && names.stream().anyMatch(name -> differsOnlyIn(own, name, other))) {
+                    return new ProgramName(path, own);
+                }
+            }
+        }
+        return this;
+    }
+
+    /** Whether the other path is this one with the other letter at the end of some words. */
+    private boolean differsOnlyIn(String ownLetter, ProgramName other, String otherLetter) {
+        if (path.length() != other.path.length() || path.equals(other.path)) {
+            return false;
+        }
+        for (int i = 0; i < path.length(); i++) {
+            boolean endsWord = i + 1 == path.length() || !Character.isLowerCase(path.charAt(i + 1));
+            boolean areTheLetters =
+                    path.regionMatches(true, i, ownLetter, 0, 1) && other.path.regionMatches(true, i, otherLetter, 0, 1);
+            if (path.charAt(i) != other.path.charAt(i) && !(endsWord && areTheLetters)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** The words of a text in lower case: {@code UniqueIds_2} has unique and ids. */
@@ -122,6 +162,9 @@ record ProgramName(String path) {
         String letters = challenge.letters();
         if (letters.isEmpty()) {
             return false;
+        }
+        if (letters.equals(letter)) {
+            return true;
         }
         boolean followsNumber = numbered().stream()
                 .anyMatch(found -> found.group(1).equals(challenge.number())

@@ -77,4 +77,28 @@ final class ProgramNameTest {
         assertEquals(
                 expected, ProgramName.of(directory, directory.resolve(path)).fit(challenge, siblings));
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "broadcast/sol-a.py, broadcast/sol-b.py, a",
+        "cmd/step_e/step_e.go, cmd/step_c/step_c.go, e",
+        "SolutionD.jar, SolutionE.jar, d",
+        "solb, solc, b",
+        "b/main, a/main, b",
+        "broadcast/efficient-e, broadcast/efficient-d, e",
+        "sol-a, try-b, ''",
+        "sol-a, sol-x, ''",
+        "bad, dad, ''",
+        "3d-a, 3d-b, ''",
+        "efficient-broadcast-a, efficient-broadcast-b, ''"
+    })
+    void aLetterNamesAChallengeIfOnlyItTellsTwoProgramsApart(String path, String sibling, String letter) {
+        List<Challenge> challenges =
+                ALL.stream().filter(each -> each.workload().equals("broadcast")).toList();
+        Path directory = Path.of("/solutions");
+        ProgramName name = ProgramName.of(directory, directory.resolve(path));
+        List<ProgramName> both = List.of(name, ProgramName.of(directory, directory.resolve(sibling)));
+
+        assertEquals(letter, name.among(both, challenges).letter());
+    }
 }
