@@ -1,5 +1,6 @@
 #!/usr/bin/python3
-# Mistake: the fifth timer sets the state to None. The node goes on reading each message at once, but no handler matches.
+# Mistake: the fifth timer sets the state to None.
+# The node goes on reading each message at once, but no handler matches.
 import json
 import os
 import select
