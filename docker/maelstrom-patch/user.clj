@@ -5,7 +5,7 @@
 (require 'glomers.seeds)
 
 (when glomers.patching/known-release?
-  (require 'glomers.readers 'glomers.nemeses)
+  (require 'glomers.readers 'glomers.teardown 'glomers.nemeses)
   (when (Boolean/getBoolean "glomers.traced")
     (require 'glomers.pipes 'glomers.starts 'glomers.hops))
   (when (System/getenv "GLOMERS_STORAGE")

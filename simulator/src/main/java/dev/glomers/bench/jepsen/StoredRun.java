@@ -182,9 +182,7 @@ public final class StoredRun {
             evidence.explanation().ifPresent(observed::add);
             if (!evidence.lacksRecovery()) {
                 for (TestedFaults.Missed fault : missedFaults(results, directory)) {
-                    if (fault.isOnlyNoted()) {
-                        addIfNew(warnings, Warning.Kind.UNTESTED_FAULT, fault.text());
-                    } else {
+                    if (!fault.isOnlyNoted()) {
                         observed.add(Explanation.ofMissedFault(fault.name(), fault.text()));
                     }
                 }

@@ -53,6 +53,7 @@ public enum TestOption {
     LATENCY(whole(Unit.MS, true, ANY), "0"),
     LATENCY_DIST(choice(Distribution.values()), "constant"),
     OVERTAKING(SWITCH, "false"),
+    STALE_READS(SWITCH, "false"),
     SPLIT_TCP(SWITCH, "false"),
     PREEMPT(SWITCH, "false"),
     NEMESIS(someOf(Fault.labels(), "none", value -> ""), ""),
@@ -209,6 +210,7 @@ public enum TestOption {
                         || value.equals(FaultTiming.REGULAR.label())
                                 && features.get().contains(label);
             case PARTITION_SHAPE -> features.get().contains(label);
+            case STALE_READS -> value.equals(defaultValue) || features.get().contains(label);
             case NODE_COUNT,
                     CONCURRENCY,
                     RATE,
@@ -230,12 +232,12 @@ public enum TestOption {
 
     /** The names of the faults that Maelstrom has with our patch, and those of the options that the patch adds. */
     public static List<String> featuresOfPatchedMaelstrom() {
-        return Stream.concat(
-                        Fault.labelsOfMaelstrom().stream(), OF_PATCH.stream().map(TestOption::label))
+        Stream<TestOption> options = Stream.concat(OF_PATCH.stream(), Stream.of(STALE_READS));
+        return Stream.concat(Fault.labelsOfMaelstrom().stream(), options.map(TestOption::label))
                 .toList();
     }
 
-    /** Whether only our patch gives Maelstrom this option. A test without faults does not need it. */
+    /** Whether this is an option for faults that only our patch gives Maelstrom. A test without faults does not need it. */
     public boolean isOfPatch() {
         return OF_PATCH.contains(this);
     }

@@ -392,7 +392,10 @@ final class Findings {
         add(
                 all,
                 Warning.Kind.UNTESTED_FAULT,
-                missedFaults().stream().map(TestedFaults.Missed::text).toList());
+                missedFaults().stream()
+                        .filter(fault -> !fault.isOnlyNoted())
+                        .map(TestedFaults.Missed::text)
+                        .toList());
         add(all, Warning.Kind.UNCHECKED_ANOMALY, new UncheckedAnomalies(history, workload.checker()).withFixes());
         MachineLoad load = machineLoad.orElse(null);
         if (load != null && load.isDisturbed()) {
