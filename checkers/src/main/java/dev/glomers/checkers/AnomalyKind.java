@@ -23,7 +23,7 @@ public record AnomalyKind(String name, String description, String storedName, Ca
     public enum Category {
         /** A response was wrong, however long the test had gone on. */
         SAFETY,
-        /** A correct system may show it if the test leaves it no time to converge, or to elect a leader. */
+        /** Something is missing or differs, which a correct system may make up for: see {@link #canBeUndone}. */
         CONVERGENCE,
         /** Too few operations succeeded. No response was wrong. */
         PROGRESS
@@ -51,6 +51,14 @@ public record AnomalyKind(String name, String description, String storedName, Ca
     /** The same kind, in another category. */
     public AnomalyKind in(Category other) {
         return new AnomalyKind(name, description, storedName, other);
+    }
+
+    /**
+     * Whether later operations could remove such an anomaly from a history, as a later read can show an element that
+     * seemed lost. Such a kind does not fail a history that was cut short. Of an unnamed kind, nothing is known.
+     */
+    public boolean canBeUndone() {
+        return category != Category.SAFETY || equals(UNNAMED);
     }
 
     /** A kind that only stored results name, because a user's checker or another version of Jepsen found it. */

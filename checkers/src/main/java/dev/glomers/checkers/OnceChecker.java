@@ -36,8 +36,10 @@ public final class OnceChecker implements Checker {
     public static final AnomalyKind DUPLICATE_EFFECT = new AnomalyKind(
                     "duplicate-effect", "A request took effect more than once, such as a double payment.")
             .storedAs("repeated");
-    public static final AnomalyKind LOST_EFFECT =
-            new AnomalyKind("lost-effect", "A request was acknowledged, but had no effect.").storedAs("missing");
+    public static final AnomalyKind LOST_EFFECT = new AnomalyKind(
+                    "lost-effect", "A request was acknowledged, but had no effect.")
+            .storedAs("missing")
+            .in(AnomalyKind.Category.CONVERGENCE);
     public static final AnomalyKind UNEXPECTED_EFFECT = new AnomalyKind(
                     "unexpected-effect", "There is an effect of a request that failed, or that no client sent.")
             .storedAs("unwanted");

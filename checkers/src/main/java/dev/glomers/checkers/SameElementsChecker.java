@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 public final class SameElementsChecker implements Checker {
     public static final AnomalyKind UNMATCHED_ELEMENT = new AnomalyKind(
                     "unmatched-element", "An element is in only one of two lists that must agree in the end.")
-            .storedAs("unmatched");
+            .storedAs("unmatched")
+            .in(AnomalyKind.Category.CONVERGENCE);
 
     @Override
     public Verdict check(History history) {

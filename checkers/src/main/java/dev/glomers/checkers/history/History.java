@@ -167,6 +167,11 @@ public final class History implements Iterable<Op> {
         }
     }
 
+    /** Whether any op of a client has a time. Those in a log have none. */
+    public boolean hasTimes() {
+        return clientOps().anyMatch(op -> op.timeNanos() != Op.NO_TIME);
+    }
+
     /** Whether clients have ops, and none of these is an invocation. */
     public boolean hasOnlyCompletions() {
         return !hasInvocations && !functions.isEmpty();

@@ -40,6 +40,9 @@ public final class HistoryFile {
     private static final Pattern LOG_LINE =
             Pattern.compile("(\\d{4}-\\S+\\s\\S+\\s)?\\s*(TRACE|DEBUG|INFO|WARN|ERROR)\\s.*");
     private static final Pattern JSON = Pattern.compile("(\\[\\s*)?\\{\\s*\"[^\"]*\"\\s*:.*", Pattern.DOTALL);
+    /** A log does not mark the final reads, but Maelstrom logs this before them. */
+    private static final String BEFORE_FINAL_READS = " Waiting for recovery...";
+
     private static final int MAX_SHOWN = 60;
     /** Enough for the beginning of an op. */
     private static final int BEGINNING = 1000;
@@ -131,9 +134,13 @@ public final class HistoryFile {
     private static HistoryText readLines(BufferedReader reader, String name, boolean isLog) throws IOException {
         OpReader ops = new OpReader();
         boolean hasError = false;
+        boolean hasRecovered = false;
+        boolean hasHead = false;
         int number = 0;
-        for (String line = reader.readLine(); line != null; line = reader.readLine()) {
+        for (String line = reader.readLine(); line != null; line = hasHead ? wholeLine(reader) : reader.readLine()) {
             number++;
+            hasHead |= isLog && line.endsWith(" Running test:");
+            hasRecovered |= isLog && line.endsWith(BEFORE_FINAL_READS);
             Matcher logger = LOGGER.matcher(isLog ? line : "");
             Matcher op = LINE.matcher(logger.find() ? line.substring(logger.end()) : isLog ? "" : line);
             if (op.matches()) {
@@ -147,6 +154,9 @@ public final class HistoryFile {
                 if (hasError) {
                     map.put(ERROR, columns[1]);
                 }
+                if (hasRecovered && op.group(3).equals("read")) {
+                    map.put(Keyword.of("final?"), true);
+                }
                 ops.add(map, new TextPosition(name, number, 1));
             } else if (!isLog && !line.isBlank() && !hasError) {
                 String expected = "an op such as 0 :invoke :read nil, as the lines before";
@@ -154,6 +164,21 @@ public final class HistoryFile {
             }
         }
         return ops.finish();
+    }
+
+    /**
+     * Null at the end. If a harness's log ends within a line, the value 12 would be read as 1, so that line is ignored. An
+     * excerpt, which has no head, may only lack its last line break.
+     */
+    private static @Nullable String wholeLine(BufferedReader reader) throws IOException {
+        StringBuilder line = new StringBuilder();
+        for (int next = reader.read(); next >= 0; next = reader.read()) {
+            if (next == '\n') {
+                return line.toString().stripTrailing();
+            }
+            line.append((char) next);
+        }
+        return null;
     }
 
     /** The first value in a text. Without tabs, an error may follow. */

@@ -29,8 +29,9 @@ public final class KafkaKinds {
             new AnomalyKind("nonmonotonic-send", "The next send of a process got a lower offset.");
     public static final AnomalyKind PRECOMMITTED_READ =
             new AnomalyKind("precommitted-read", "An operation polled a message that it had sent itself.");
-    public static final AnomalyKind LOST_WRITE =
-            new AnomalyKind("lost-write", "An acknowledged message was never polled, although a later one was.");
+    public static final AnomalyKind LOST_WRITE = new AnomalyKind(
+                    "lost-write", "An acknowledged message was never polled, although a later one was.")
+            .in(AnomalyKind.Category.CONVERGENCE);
     public static final AnomalyKind UNSENT =
             new AnomalyKind("unsent", "A poll returned a message that no client had sent.");
     public static final AnomalyKind UNSEEN = new AnomalyKind(

@@ -1,5 +1,6 @@
 package dev.glomers.bench.check;
 
+import dev.glomers.checkers.CheckerWrapper;
 import dev.glomers.bench.workload.Workload;
 import dev.glomers.bench.workload.WorkloadFactory;
 import dev.glomers.bench.workload.WorkloadOptions;
@@ -29,12 +30,21 @@ public final class Checkers {
 
     /**
      * The checker that {@code bench check} uses. Its results have the parts {@code :exceptions}, {@code :stats}, {@code
-     * :availability} and {@code :workload}.
+     * :availability} and {@code :workload}. A history that was visibly cut short is never valid: see {@link Cutoff}.
      *
      * @param workload one of {@link #workloads}
      * @throws IllegalArgumentException if there is no such workload
      */
     public static Checker of(String workload, CheckOptions options) {
+        return CheckerWrapper.around(
+                ofWholeTest(workload, options),
+                (checker, history) -> Cutoff.shownBy(history, workload)
+                        .map(cutoff -> cutoff.check(checker, history))
+                        .orElseGet(() -> checker.check(history)));
+    }
+
+    /** The same for callers that decide themselves whether a history is complete. */
+    public static Checker ofWholeTest(String workload, CheckOptions options) {
         return Checks.all(workloadPart(workload, options), options.availability());
     }
 

@@ -75,15 +75,10 @@ public record StoredHistory(
      * @throws IOException if the file can't be read, or its gzip data is damaged
      */
     public static StoredHistory read(Path path, Path name) throws IOException {
-        if (Files.isDirectory(path)) {
-            Path file = StoreFile.history(path)
-                    .or(() -> StoreFile.find(path.resolve("jepsen.log")))
-                    .orElse(path.resolve(HISTORY));
-            return read(file, name.resolve(file.getFileName()));
-        }
-        Path packed = StoreFile.find(path).orElse(path);
-        if (!packed.equals(path)) {
-            return read(packed, name.resolveSibling(packed.getFileName()));
+        Path file = fileOf(path);
+        if (!file.equals(path)) {
+            Path fileName = file.getFileName();
+            return read(file, Files.isDirectory(path) ? name.resolve(fileName) : name.resolveSibling(fileName));
         }
         HistoryText read = HistoryFile.isJson(path)
                 ? JsonHistory.read(path, name.toString())
@@ -97,6 +92,16 @@ public record StoredHistory(
         StoredHistory stored = withFilesAround(path, name, read);
         boolean hasKeys = read.history().clientOps().allMatch(op -> op.isMarked(KEY));
         return hasKeys ? stored.with(stored.withKeys(op -> op.extra().get(KEY)), "each op has a :key") : stored;
+    }
+
+    /** The file that {@link #read} takes the ops from. It may be missing. */
+    public static Path fileOf(Path path) {
+        if (!Files.isDirectory(path)) {
+            return StoreFile.find(path).orElse(path);
+        }
+        return StoreFile.history(path)
+                .or(() -> StoreFile.find(path.resolve("jepsen.log")))
+                .orElse(path.resolve(HISTORY));
     }
 
     /** The history of a test that was read from its store. */
@@ -182,6 +187,11 @@ public record StoredHistory(
         return this;
     }
 
+    /** See {@link Cutoff#closed}. */
+    public StoredHistory closed() {
+        return new StoredHistory(name, Cutoff.closed(history), asked, key, text, assumptions);
+    }
+
     /** The data for pictures, with the faults that the history may contain. */
     public Scene scene(String workload, List<FaultKind> faults) {
         // If the store does not name the number of clients, assume that each process was a client.
@@ -200,7 +210,7 @@ public record StoredHistory(
     }
 
     public boolean hasTimes() {
-        return history.clientOps().anyMatch(op -> op.timeNanos() != Op.NO_TIME);
+        return history.hasTimes();
     }
 
     /** For pictures of a history without times: each op a millisecond after the one before. */

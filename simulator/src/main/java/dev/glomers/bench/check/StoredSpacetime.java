@@ -1,5 +1,6 @@
 package dev.glomers.bench.check;
 
+import java.util.function.Consumer;
 import dev.glomers.bench.explain.Cost;
 import dev.glomers.bench.explain.causes.Costs;
 import dev.glomers.bench.explain.causes.MessageCauses;
@@ -60,6 +61,11 @@ public final class StoredSpacetime {
 
     private StoredSpacetime() {}
 
+    /** The events of a journal, which can be read several times. */
+    private interface Events {
+        void read(Consumer<NetJournal.Event> reader);
+    }
+
     /** Empty if the store does not name the nodes. */
     public static Optional<Spacetime> of(Path store, History history) throws IOException {
         Optional<Scene> scene = scene(store, history);
@@ -92,7 +98,7 @@ public final class StoredSpacetime {
         if (findings.isEmpty()) {
             return List.of("", "");
         }
-        MessageJournal journal = journal(NetJournal.events(store), history);
+        MessageJournal journal = journal(store, history);
         return List.of(
                 MessageCauses.find(scene.get(), journal, StoredResults.anomalies(results, Map.of(), history), false)
                         .orElse(""),
@@ -103,23 +109,26 @@ public final class StoredSpacetime {
 
     private static List<Cost> costsOfMessages(Path store) throws IOException {
         Optional<Path> file = StoreFile.history(store);
-        List<NetJournal.Event> events = file.isEmpty() ? List.of() : NetJournal.events(store);
-        if (file.isEmpty() || events.isEmpty()) {
+        if (file.isEmpty()) {
             return List.of();
         }
         History history = HistoryFile.read(file.get(), "history.edn");
+        MessageJournal journal = journal(store, history);
+        if (journal.events().isEmpty()) {
+            return List.of();
+        }
         Object results = Edn.read(store.resolve("results.edn"));
         Topology topology = TestMap.read(store)
                 .flatMap(test -> Topology.of(ResultMap.name(Edn.at(test.entries(), "topology"))))
                 .orElse(Topology.GRID);
         return scene(store, history)
-                .map(scene -> Costs.of(scene, journal(events, history), results, topology))
+                .map(scene -> Costs.of(scene, journal, results, topology))
                 .orElse(List.of());
     }
 
     /** Without a journal, or if the nodes are unknown, there are no messages. */
     public static Spacetime of(Scene scene, Path store, List<Finding> blames) {
-        List<NetJournal.Event> events = scene.nodes().isEmpty() ? List.of() : NetJournal.events(store);
+        Events events = scene.nodes().isEmpty() ? reader -> {} : reader -> NetJournal.read(store, reader);
         return new Spacetime(scene, journal(events, scene.history()), List.of(), blames);
     }
 
@@ -139,25 +148,27 @@ public final class StoredSpacetime {
                 : List.of();
     }
 
-    private static MessageJournal journal(List<NetJournal.Event> events, History history) {
+    private static MessageJournal journal(Events events, History history) {
         long begin = begin(events, history);
         long[] now = {0};
         MessageJournal journal = new MessageJournal(() -> now[0]);
         journal.begin();
         Map<Long, Packet> packets = new TreeMap<>();
-        for (NetJournal.Event event : events) {
+        events.read(event -> {
             now[0] = event.timeNanos() - begin;
             Packet known = packets.get(event.message());
-            if (event.isSend() && now[0] >= 0) {
+            if (known == null && journal.isFull()) {
+                journal.skip();
+            } else if (event.isSend() && now[0] >= 0) {
                 Packet packet = Packet.of(message(event.what()));
                 packets.put(event.message(), packet);
                 journal.sent(packet);
             } else if (known != null) {
                 journal.received(known);
             }
-        }
-        // Only the beginning of a large journal is read, and a store may have none.
-        if (events.isEmpty()
+        });
+        // A crash can cut a journal short, and a store may have none.
+        if (journal.events().isEmpty()
                 || history.clientOps()
                         .anyMatch(op -> op.type() == OpType.INVOKE && op.timeNanos() > now[0] + SEND_DELAY_NANOS)) {
             journal.markIncomplete();
@@ -167,24 +178,27 @@ public final class StoredSpacetime {
 
     /** The messages of a test on Maelstrom. */
     public static MessageJournal journal(Path store, History history) {
-        return journal(NetJournal.events(store), history);
+        return journal(reader -> NetJournal.read(store, reader), history);
     }
 
     /**
      * When the history begins, on the messages' clock. Ops begin before their requests, so the shortest gap gives the
      * best estimate.
      */
-    private static long begin(List<NetJournal.Event> events, History history) {
+    private static long begin(Events events, History history) {
         Map<String, List<Long>> asked = new TreeMap<>();
         history.clientOps().filter(op -> op.type() == OpType.INVOKE).forEach(op -> {
             asked.computeIfAbsent(op.f(), f -> new ArrayList<>()).add(op.timeNanos());
         });
         Map<String, List<Long>> sent = new TreeMap<>();
-        events.stream()
-                .filter(event -> event.isSend() && Packet.isClient(event.what().src()))
-                .forEach(event -> sent.computeIfAbsent(
-                                String.valueOf(event.what().get("type")), type -> new ArrayList<>())
-                        .add(event.timeNanos()));
+        long[] firstNanos = {Long.MAX_VALUE};
+        events.read(event -> {
+            firstNanos[0] = Math.min(firstNanos[0], event.timeNanos());
+            if (event.isSend() && Packet.isClient(event.what().src())) {
+                sent.computeIfAbsent(String.valueOf(event.what().get("type")), type -> new ArrayList<>())
+                        .add(event.timeNanos());
+            }
+        });
         long min = Long.MAX_VALUE;
         for (Map.Entry<String, List<Long>> each : asked.entrySet()) {
             List<Long> messages = sent.getOrDefault(each.getKey(), List.of());
@@ -194,7 +208,7 @@ public final class StoredSpacetime {
                 min = Math.min(min, messages.get(i) - each.getValue().get(i));
             }
         }
-        return min == Long.MAX_VALUE && !events.isEmpty() ? events.get(0).timeNanos() : min;
+        return min == Long.MAX_VALUE ? firstNanos[0] : min;
     }
 
     /** A message of the journal as our nodes would have sent it. */

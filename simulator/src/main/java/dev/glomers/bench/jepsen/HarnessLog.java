@@ -24,6 +24,12 @@ final class HarnessLog {
     enum Fact {
         /** Clients had sent requests. */
         BEGUN,
+        /** The log has the test's options, so it is no excerpt of ops that somebody has copied. */
+        HAS_HEAD,
+        /** The last op had completed. */
+        COMPLETE,
+        /** A signal, as from Ctrl-C, ended Maelstrom. */
+        STOPPED,
         /** Our bench wrote the log, and not Maelstrom. */
         OF_BENCH,
         /**
@@ -97,6 +103,15 @@ final class HarnessLog {
         // Also true if the beginning of the log is missing.
         if (entry.thread().startsWith("jepsen worker")) {
             facts.add(Fact.BEGUN);
+        }
+        if (message.equals("Running test:")) {
+            facts.add(Fact.HAS_HEAD);
+        } else if (message.startsWith("Run complete")) {
+            facts.add(Fact.COMPLETE);
+        } else if (entry.thread().equals("Jepsen shutdown hook")) {
+            facts.add(Fact.STOPPED);
+            // The signal has reached the nodes too.
+            isOver = true;
         }
         if (entry.logger().isEmpty()) {
             facts.add(Fact.OF_BENCH);

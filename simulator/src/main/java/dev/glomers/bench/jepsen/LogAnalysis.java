@@ -99,7 +99,7 @@ final class LogAnalysis {
     private List<String> unmatchedReplies() {
         boolean hasTimedOut =
                 logs.history().stream().flatMap(History::clientOps).anyMatch(Timeouts::timedOut);
-        return hasTimedOut ? UnmatchedReplies.describe(logs.journal()) : List.of();
+        return hasTimedOut ? UnmatchedReplies.describe(logs::readSent) : List.of();
     }
 
     /** Our patch records these only in the history. The bench writes warnings of its own. */

@@ -28,7 +28,7 @@ final class ServiceRequests {
         ServiceCounts counts = new ServiceCounts();
         // A service handles one request at a time, and a request need not have a msg_id.
         Map<String, String> lastTypes = new TreeMap<>();
-        for (NetJournal.Event event : NetJournal.allOf(store, Services.IDS)) {
+        NetJournal.read(store, event -> {
             NetJournal.Sent message = event.what();
             if (!event.isSend() && Services.IDS.contains(message.dest())) {
                 lastTypes.put(message.dest(), String.valueOf(message.get("type")));
@@ -38,7 +38,7 @@ final class ServiceRequests {
                         lastTypes.remove(message.src()),
                         message.get("code") instanceof Long code ? code : null);
             }
-        }
+        });
         return counts;
     }
 

@@ -21,7 +21,6 @@ import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnException;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.HistoryFile;
-import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.checkers.picture.Scene;
 import dev.glomers.checkers.stored.StoredResults;
@@ -37,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
 /** What a test has left in its store and on its console. Files may be missing or damaged. */
@@ -84,6 +84,15 @@ public final class StoredRun {
     /** Whether the heap of the harness was full. */
     public boolean isOutOfMemory() {
         return analysis.isOutOfMemory();
+    }
+
+    /** Whether the log ends while clients were at work, and shows no crash and no muted node. */
+    public boolean wasStopped() {
+        return store.isPresent()
+                && StoredCutoff.inLog(log).isPresent()
+                && !StoredCutoff.hasCrashed(store.orElseThrow(), log)
+                && log.trouble().isEmpty()
+                && analysis.mutedNodes().isEmpty();
     }
 
     /** Why the harness itself crashed, in the words of its log. */
@@ -242,13 +251,13 @@ public final class StoredRun {
                 || scene.faultIntervals().isEmpty()) {
             return counted;
         }
-        long betweenNodes = NetJournal.events(directory).stream()
-                .filter(NetJournal.Event::isSend)
-                .map(NetJournal.Event::what)
-                .filter(sent ->
-                        !sent.src().equals(sent.dest()) && scene.nodes().containsAll(List.of(sent.src(), sent.dest())))
-                .count();
-        return new FaultTraffic(counted.hits(), betweenNodes);
+        LongAdder betweenNodes = new LongAdder();
+        NetJournal.readSent(directory, sent -> {
+            if (!sent.src().equals(sent.dest()) && scene.nodes().containsAll(List.of(sent.src(), sent.dest()))) {
+                betweenNodes.increment();
+            }
+        });
+        return new FaultTraffic(counted.hits(), betweenNodes.sum());
     }
 
     /** What the messages show about the first anomaly, and what happened to its value. */
@@ -316,11 +325,11 @@ public final class StoredRun {
 
     private List<Warning> searchJournal(Scene known) {
         MessageWarnings found = new MessageWarnings();
-        for (NetJournal.Event event : NetJournal.events(store.orElseThrow())) {
+        NetJournal.read(store.orElseThrow(), event -> {
             if (event.isSend()) {
                 found.sent(StoredSpacetime.message(event.what()), event.timeNanos());
             }
-        }
+        });
         return found.in(known);
     }
 
@@ -352,17 +361,8 @@ public final class StoredRun {
 
     /** Rates and doses from a part of a history would be wrong, so such a history counts as unreadable. */
     private Optional<String> gapIn(History ops) {
-        long completed =
-                ops.clientOps().filter(op -> op.type() != OpType.INVOKE).count();
-        long counted = (long) resultsFile()
-                .flatMap(StoredRun::parsed)
-                .map(results -> results.map("stats").number("count").orElse(0))
-                .orElse(0.0)
-                .doubleValue();
-        return completed >= counted
-                ? Optional.empty()
-                : Optional.of("history.edn has only " + completed + " of the " + counted
-                        + " operations that results.edn counts, so the metrics that need it are missing.");
+        return store.flatMap(directory -> StoredCutoff.missingOps(directory, ops))
+                .map(cutoff -> cutoff.reason() + " The metrics that need it are missing.");
     }
 
     private Optional<History> readHistory(Path file) {

@@ -1,5 +1,6 @@
 package dev.glomers.bench.jepsen;
 
+import java.util.function.Consumer;
 import dev.glomers.bench.check.StoredSpacetime;
 import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.support.store.NetJournal;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.LongAccumulator;
 
 /** The logs of a test, with the facts that help to explain them. */
 record TestLogs(HarnessLog harness, NodeLogs nodes, Optional<Path> store, Optional<Scene> scene, TestContext context) {
@@ -30,18 +32,25 @@ record TestLogs(HarnessLog harness, NodeLogs nodes, Optional<Path> store, Option
         return scene.map(Scene::history);
     }
 
-    /** All messages; none if the store does not have them. */
-    List<NetJournal.Sent> journal() {
+    /** The messages that set up the test; none if the store does not have them. */
+    private List<NetJournal.Sent> journal() {
         return store.map(NetJournal::firstSent).orElse(List.of());
+    }
+
+    /** Passes on all messages of the test. */
+    void readSent(Consumer<NetJournal.Sent> messages) {
+        store.ifPresent(directory -> NetJournal.readSent(directory, messages));
     }
 
     /** The size of the longest message to a node, in bytes; 0 if the store does not have it. */
     int longestMessage(String node) {
-        return store.map(NetJournal::events).orElse(List.of()).stream()
-                .filter(event -> event.isSend() && event.what().dest().equals(node))
-                .mapToInt(event -> Json.encode(StoredSpacetime.message(event.what())).length)
-                .max()
-                .orElse(0);
+        LongAccumulator longest = new LongAccumulator(Math::max, 0);
+        readSent(sent -> {
+            if (sent.dest().equals(node)) {
+                longest.accumulate(Json.encode(StoredSpacetime.message(sent)).length);
+            }
+        });
+        return longest.intValue();
     }
 
     boolean isMuted(String node) {

@@ -1,5 +1,6 @@
 package dev.glomers.bench.jepsen;
 
+import java.util.function.Consumer;
 import dev.glomers.bench.check.StoredSpacetime;
 import dev.glomers.bench.sim.NodeProblem;
 import dev.glomers.bench.sim.Packet;
@@ -23,18 +24,22 @@ final class UnmatchedReplies {
 
     private UnmatchedReplies() {}
 
-    /** Warnings about the first such answer of each node, unless it was only late, or another answer came. */
-    static List<String> describe(List<Sent> messages) {
+    /**
+     * Warnings about the first such answer of each node, unless it was only late, or another answer came.
+     *
+     * @param journal passes each message to its argument, in order
+     */
+    static List<String> describe(Consumer<Consumer<Sent>> journal) {
         Map<String, Conversation> byClient = new LinkedHashMap<>();
         Map<String, NodeProblem> byNode = new LinkedHashMap<>();
-        for (Sent message : messages) {
+        journal.accept(message -> {
             if (Packet.isClient(message.src())) {
                 byClient.computeIfAbsent(message.src(), client -> new Conversation(byNode))
                         .asked(message);
             } else if (byClient.containsKey(message.dest())) {
                 byClient.get(message.dest()).answered(message);
             }
-        }
+        });
         byClient.values().forEach(Conversation::end);
         return NodeProblem.texts(List.copyOf(byNode.values()));
     }

@@ -1,5 +1,7 @@
 package dev.glomers.bench.offline;
 
+import dev.glomers.bench.check.Cutoff;
+import java.util.Optional;
 import dev.glomers.bench.support.EdnJson;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.edn.EdnLimits;
@@ -20,6 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param notes what was assumed about the history and the options, a sentence each
  * @param warnings why the verdict may prove little
  * @param explanations why the history is not valid, and which files were written
+ * @param cutoff present if the history was cut short
  */
 public record CheckReport(
         String kind,
@@ -28,7 +31,8 @@ public record CheckReport(
         Verdict verdict,
         List<String> notes,
         List<String> warnings,
-        List<String> explanations) {
+        List<String> explanations,
+        Optional<Cutoff> cutoff) {
     /** The results as EDN, with the sentences as comments around them. */
     public String toEdn() {
         StringBuilder text = new StringBuilder();

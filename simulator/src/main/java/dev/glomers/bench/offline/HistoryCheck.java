@@ -1,5 +1,7 @@
 package dev.glomers.bench.offline;
 
+import dev.glomers.bench.check.Cutoff;
+import dev.glomers.bench.jepsen.StoredCutoff;
 import dev.glomers.bench.check.EvidenceFiles;
 import dev.glomers.bench.check.StoredHistory;
 import dev.glomers.bench.check.StoredSpacetime;
@@ -44,9 +46,13 @@ public final class HistoryCheck {
         Optional<ResultsDirectory> results = out.map(name -> ResultsDirectory.create(workingDirectory, name));
         StoredHistory found = read(file, workingDirectory);
         CheckBasis first = basis(request, found);
-        Supplier<List<String>> warnings = BackgroundPart.begin(first.history().history(), first::warnings);
-        Judgement judgement = Judgement.of(first, request, found);
         Path whole = workingDirectory.resolve(file).toAbsolutePath();
+        Optional<Cutoff> cutoff = StoredCutoff.of(StoredHistory.fileOf(whole), found.history(), first.name());
+        // The warnings would only say what the test did not get to.
+        Supplier<List<String>> warnings =
+                cutoff.isPresent() ? List::of : BackgroundPart.begin(first.history().history(), first::warnings);
+        Judgement judgement =
+                cutoff.isPresent() ? ofPart(cutoff.get(), request, found) : Judgement.of(first, request, found);
         Path store = Files.isDirectory(whole) ? whole : Objects.requireNonNull(whole.getParent());
         List<String> explanations = new ArrayList<>(explain(judgement, store, out.isPresent()));
         if (results.isPresent()) {
@@ -65,7 +71,16 @@ public final class HistoryCheck {
                 judgement.verdict(),
                 basis.notes(),
                 allWarnings,
-                explanations);
+                explanations,
+                cutoff);
+    }
+
+    private static Judgement ofPart(Cutoff cutoff, CheckRequest request, StoredHistory found) {
+        StoredHistory closed = found.closed();
+        Judgement asIfWhole = Judgement.of(basis(request, closed), request, closed);
+        Verdict verdict = cutoff.limit(asIfWhole.verdict(), found.history());
+        boolean isInvalid = verdict.validity() == Validity.INVALID;
+        return new Judgement(isInvalid ? asIfWhole.basis().withFirstNote(cutoff.reason()) : asIfWhole.basis(), verdict);
     }
 
     /** Whether the checked path is a store or its history, and that store has the results of an invalid test. */

@@ -140,7 +140,13 @@ public final class MessageJournal implements NetworkLog {
         return unseen == 0 && !isCut;
     }
 
-    private boolean isFull() {
+    /** Counts an event in place of recording it. */
+    public void skip() {
+        unseen++;
+    }
+
+    /** Whether further events are only counted. */
+    public boolean isFull() {
         return events.size() >= MAX_EVENTS || bytes >= MAX_BYTES;
     }
 

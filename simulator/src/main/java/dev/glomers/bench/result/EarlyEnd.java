@@ -5,7 +5,6 @@ import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
 import dev.glomers.checkers.Anomaly;
-import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.text.Warning;
 import java.util.LinkedHashMap;
@@ -48,10 +47,10 @@ public final class EarlyEnd {
         add(signature, new Explanation(kind, cause.node(), text, message.substring(text.length()), "", List.of()));
     }
 
-    /** Adds the wrong responses of a complete history. A crash explains those that are missing or have not converged. */
+    /** Adds the wrong responses of a history. A crash explains those that are missing or have not converged. */
     public void addAnomalies(Verdict verdict) {
         for (Anomaly anomaly : verdict.anomalies()) {
-            if (anomaly.kind().category() == AnomalyKind.Category.SAFETY) {
+            if (!anomaly.kind().canBeUndone()) {
                 for (Signature signature : FailureKind.signaturesOf(anomaly)) {
                     if (!explanations.containsKey(signature)) {
                         String text = "The test also shows " + anomaly.kind().name() + ". " + anomaly.explanation();

@@ -28,7 +28,7 @@ final class RetryLoops {
 
     private static final int MIN_REFUSALS = 50;
 
-    /** So many count in any time, since a fast loop soon fills the part of Maelstrom's journal that we read. */
+    /** So many count in any time, since a short test gives a fast loop less than that. */
     private static final int MANY_REFUSALS = 20_000;
 
     /** A loop that was refused this shortly before the last message of the test has not ended. */

@@ -30,7 +30,7 @@ final class UnmatchedRepliesTest {
     }
 
     private String said() {
-        return Sentences.onOneLine(String.join("|", UnmatchedReplies.describe(journal)))
+        return Sentences.onOneLine(String.join("|", UnmatchedReplies.describe(journal::forEach)))
                 .replaceFirst(" It sent: .*", "");
     }
 

@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.archive;
 
+import dev.glomers.runner.archive.HarnessKind;
 import static dev.glomers.runner.cli.summary.SummaryTable.NOTHING;
 import static dev.glomers.runner.support.TextTable.figure;
 import static dev.glomers.runner.support.TextTable.text;
@@ -91,8 +92,11 @@ public record ImportSummary(Terminal terminal) {
 
     /** How many verdicts differ from ours, of how many that could be compared, and why the others could not. */
     private static String comparison(List<CellRecord> cells, int differing) {
-        List<CellRecord> judged =
-                cells.stream().filter(cell -> cell.status().isVerdict()).toList();
+        // A test of which Maelstrom left only the log has no verdict but ours.
+        List<CellRecord> judged = cells.stream()
+                .filter(cell -> cell.status().isVerdict())
+                .filter(cell -> cell.maelstromVerdict() != null || HarnessKind.of(cell.harness()) != HarnessKind.MAELSTROM)
+                .toList();
         Map<String, Integer> reasons = new LinkedHashMap<>();
         judged.forEach(
                 cell -> cell.warnings(Kind.NOT_JUDGED).forEach(warning -> reasons.merge(warning, 1, Integer::sum)));

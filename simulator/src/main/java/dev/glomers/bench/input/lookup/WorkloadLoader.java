@@ -84,10 +84,10 @@ public final class WorkloadLoader {
         return find(flag, Path.of("")).create(options).finalGenerator().isPresent();
     }
 
-    /** As {@link Checkers#of}, for any workload. */
+    /** As {@link Checkers#ofWholeTest}, for any workload. */
     public static Checker checker(String flag, CheckOptions options) {
         if (!Workloads.isOnlyOurs(flag)) {
-            return Checkers.of(flag, options);
+            return Checkers.ofWholeTest(flag, options);
         }
         WorkloadOptions common = WorkloadOptions.forChecker(options.consistencyModels(), options.strict());
         NamedWorkload workload = find(flag, Path.of(""));

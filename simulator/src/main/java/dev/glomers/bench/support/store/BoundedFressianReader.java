@@ -1,5 +1,6 @@
 package dev.glomers.bench.support.store;
 
+import java.io.InputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -12,22 +13,25 @@ final class BoundedFressianReader extends FressianReader {
     /** The limit for the sum of all lengths in a value. This is a thousand times the sum in a Maelstrom test. */
     private static final int MAX_LENGTHS = 1 << 22;
 
-    private final ByteArrayInputStream in;
+    private final InputStream in;
     private long lengths;
 
     BoundedFressianReader(ByteBuffer bytes) {
         this(new ByteArrayInputStream(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining()));
     }
 
-    private BoundedFressianReader(ByteArrayInputStream in) {
+    /** @param in must support {@link InputStream#mark} */
+    BoundedFressianReader(InputStream in) {
         super(in, tag -> Fressian::tagged, false);
         this.in = in;
     }
 
-    boolean hasMore() {
-        return in.available() > 0;
+    /** The total length of the texts and lists in the last value. */
+    long lengths() {
+        return lengths;
     }
 
+    /** @throws IllegalArgumentException at the end of the input, and if the value is incomplete or malformed */
     @Nullable
     Object next() {
         lengths = 0;

@@ -30,20 +30,6 @@ final class Fressian {
         return new BoundedFressianReader(in).next();
     }
 
-    /** Reads values until one can't be read, since the file may be incomplete. */
-    static List<@Nullable Object> readAll(ByteBuffer in) {
-        List<@Nullable Object> values = new ArrayList<>();
-        BoundedFressianReader reader = new BoundedFressianReader(in);
-        try {
-            while (reader.hasMore()) {
-                values.add(reader.next());
-            }
-        } catch (IllegalArgumentException e) {
-            // This is the end of the file.
-        }
-        return Collections.unmodifiableList(values);
-    }
-
     /** Reads all tags, since the library's own code may compute the hash of a list that contains itself many times. */
     static @Nullable Object tagged(Reader in, Object tag, int fields) throws IOException {
         // If a cast fails here or below, the value is malformed.

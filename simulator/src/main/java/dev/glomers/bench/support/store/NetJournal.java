@@ -1,25 +1,29 @@
 package dev.glomers.bench.support.store;
 
+import java.util.function.Consumer;
+import java.util.Optional;
+import java.util.function.Predicate;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.edn.Tagged;
 import dev.glomers.checkers.history.StoreFile;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.io.IOUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the messages in {@code net-journal/} of a Maelstrom store. There is a file for each thread. The files can be
- * large, so this only reads the beginning of each. After a crash, the last messages may be missing.
+ * large, so they are merged as streams, with one event of each in memory. After a crash, the last messages may be missing.
  *
  * @see <a
  *     href="https://github.com/jepsen-io/maelstrom/blob/v0.2.4/src/maelstrom/net/journal.clj">maelstrom.net.journal</a>
@@ -27,7 +31,11 @@ import org.jspecify.annotations.Nullable;
 public final class NetJournal {
     private static final Pattern FILE = Pattern.compile(".*\\.fressian(" + Pattern.quote(StoreFile.PACKED) + ")?");
 
-    private static final int MAX_WHOLE_BYTES = 32 << 20;
+    /** Limits the memory of {@link #firstSent}. The messages that set up a test are much shorter together. */
+    private static final long MAX_FIRST_LENGTH = 8 << 20;
+
+    /** What a message takes beside its texts and lists, in the unit of that limit. */
+    private static final int LENGTH_OF_MESSAGE = 100;
 
     private NetJournal() {}
 
@@ -44,69 +52,86 @@ public final class NetJournal {
      */
     public record Event(long index, long timeNanos, boolean isSend, long message, Sent what) {}
 
-    /** The first messages that were sent, in order. Empty if there is no journal, or it is not readable. */
+    /** The messages that set up the test, and some more, in order. */
     public static List<Sent> firstSent(Path store) {
-        return events(store, 1 << 20).stream()
-                .filter(Event::isSend)
-                .map(Event::what)
-                .toList();
+        List<Sent> sent = new ArrayList<>();
+        long[] length = {0};
+        merge(store, file -> {
+            if (file.event().isSend()) {
+                sent.add(file.event().what());
+                length[0] += LENGTH_OF_MESSAGE + file.reader.lengths();
+            }
+            return length[0] < MAX_FIRST_LENGTH;
+        });
+        return sent;
     }
 
-    /** All events in order, up to a limit for the size of each file. */
-    public static List<Event> events(Path store) {
-        return events(store, 8 << 20);
+    /** Passes on all events in order. A file counts up to its first damage, and a store may have no journal. */
+    public static void read(Path store, Consumer<Event> events) {
+        merge(store, file -> {
+            events.accept(file.event());
+            return true;
+        });
     }
 
-    private static List<Event> events(Path store, int max) {
-        Path directory = store.resolve("net-journal");
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
-        List<Event> events = new ArrayList<>();
-        long end = Long.MAX_VALUE;
+    /** Passes on each message when it is sent. */
+    public static void readSent(Path store, Consumer<Sent> messages) {
+        read(store, event -> {
+            if (event.isSend()) {
+                messages.accept(event.what());
+            }
+        });
+    }
+
+    /** @param take gets the file that has the next event, and returns whether it wants more */
+    private static void merge(Path store, Predicate<ThreadFile> take) {
+        List<InputStream> streams = new ArrayList<>();
+        Queue<ThreadFile> files = new PriorityQueue<>(Comparator.comparingLong(file -> file.event().index()));
         try {
-            for (Path file : files(directory).stream().limit(200).toList()) {
-                try (InputStream in = StoreFile.open(file)) {
-                    List<Event> ofFile = new ArrayList<>();
-                    Fressian.readAll(ByteBuffer.wrap(in.readNBytes(max))).forEach(event -> add(event, ofFile));
-                    events.addAll(ofFile);
-                    if (in.read() >= 0 && !ofFile.isEmpty()) {
-                        end = Math.min(end, ofFile.get(ofFile.size() - 1).index());
-                    }
+            for (Path path : files(store.resolve("net-journal"))) {
+                InputStream in = StoreFile.open(path);
+                streams.add(in);
+                ThreadFile file = new ThreadFile(in);
+                if (file.advance()) {
+                    files.add(file);
+                }
+            }
+            for (ThreadFile file = files.poll(); file != null && take.test(file); file = files.poll()) {
+                if (file.advance()) {
+                    files.add(file);
                 }
             }
         } catch (IOException e) {
-            return List.of();
+            // There is no journal, or a part of it is missing, without which the rest would mislead.
+        } finally {
+            IOUtils.closeQuietly(streams.toArray(InputStream[]::new));
         }
-        long last = end;
-        events.removeIf(event -> event.index() > last);
-        events.sort(Comparator.comparingLong(Event::index));
-        return events;
     }
 
-    /** All events of the messages from or to these parties, in order. Empty if any of them cannot be read. */
-    public static List<Event> allOf(Path store, List<String> parties) {
-        List<Event> events = new ArrayList<>();
-        try {
-            for (Path file : files(store.resolve("net-journal"))) {
-                try (InputStream in = StoreFile.open(file)) {
-                    byte[] bytes = in.readNBytes(MAX_WHOLE_BYTES);
-                    if (in.read() >= 0) {
-                        return List.of();
-                    }
-                    // A file spells out each name at least once, and searching takes much less time than parsing.
-                    if (parties.stream().anyMatch(new String(bytes, StandardCharsets.ISO_8859_1)::contains)) {
-                        Fressian.readAll(ByteBuffer.wrap(bytes)).forEach(event -> add(event, events));
-                        events.removeIf(event -> !parties.contains(event.what().src())
-                                && !parties.contains(event.what().dest()));
-                    }
-                }
-            }
-        } catch (IOException e) {
-            return List.of();
+    /** The events of one thread, which are in order. */
+    private static final class ThreadFile {
+        private final BoundedFressianReader reader;
+        private Optional<Event> current = Optional.empty();
+
+        ThreadFile(InputStream in) {
+            reader = new BoundedFressianReader(in);
         }
-        events.sort(Comparator.comparingLong(Event::index));
-        return events;
+
+        Event event() {
+            return current.orElseThrow();
+        }
+
+        /** Returns false at the end of the file. */
+        boolean advance() {
+            try {
+                do {
+                    current = eventOf(reader.next());
+                } while (current.isEmpty());
+                return true;
+            } catch (IllegalArgumentException e) {
+                return false;
+            }
+        }
     }
 
     private static List<Path> files(Path directory) throws IOException {
@@ -118,10 +143,10 @@ public final class NetJournal {
     }
 
     /** {@code #ev [id time :send #msg [id src dest body]]}. */
-    private static void add(@Nullable Object event, List<Event> events) {
+    private static Optional<Event> eventOf(@Nullable Object event) {
         List<?> fields = fields(event, "ev");
         if (fields.isEmpty() || !(fields.get(0) instanceof Long index) || !(fields.get(1) instanceof Long time)) {
-            return;
+            return Optional.empty();
         }
         List<?> message = fields(fields.get(3), "msg");
         if (!message.isEmpty()
@@ -130,8 +155,9 @@ public final class NetJournal {
                 && message.get(2) instanceof String dest
                 && message.get(3) instanceof Map<?, ?> body) {
             boolean isSend = Keyword.of("send").equals(fields.get(2));
-            events.add(new Event(index, time, isSend, id, new Sent(index, src, dest, body)));
+            return Optional.of(new Event(index, time, isSend, id, new Sent(index, src, dest, body)));
         }
+        return Optional.empty();
     }
 
     private static List<?> fields(@Nullable Object value, String tag) {

@@ -8,6 +8,7 @@ import dev.glomers.checkers.ResultMap;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Ratio;
 import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.Operation;
 import dev.glomers.checkers.picture.Scene;
@@ -39,10 +40,27 @@ final class MetricsReader {
     /** The metrics by name. */
     static SortedMap<String, Double> of(TestResult test) {
         MetricsReader reader = new MetricsReader();
-        test.scene().ifPresent(reader::addHistory);
         test.verdict().ifPresent(verdict -> reader.addResults(verdict.results()));
-        reader.addFaults(test.faultEffects());
+        test.scene().ifPresent(scene -> {
+            reader.addHistory(scene);
+            reader.addFaults(test.faultEffects());
+            if (scene.history().clientOps().anyMatch(op -> op.timeNanos() == Op.NO_TIME)) {
+                reader.metrics.keySet().removeIf(MetricsReader::needsTimes);
+            }
+            if (test.earlyEnd().isPresent()) {
+                // An outage that began with a crash has no end, and the rest of the test has no throughput.
+                reader.metrics.keySet().removeIf(metric -> !metric.isResponseTime());
+            }
+        });
         return reader.byName();
+    }
+
+    /** Checkers report 0 for these if the ops have no times, as those in a log. */
+    private static boolean needsTimes(Metric metric) {
+        return metric.unit() == Metric.Unit.MILLIS
+                || metric == Metric.THROUGHPUT
+                || metric == Metric.STALE_COUNT
+                || metric == Metric.FAULT_REQUESTS;
     }
 
     private void addFaults(FaultEffects effects) {

@@ -82,6 +82,10 @@ public final class StoreReader {
         }
         String unknown =
                 "There is no results.edn, and no reason in the log: the test was stopped, or had not ended yet.";
+        if (run.wasStopped()) {
+            // Many runtimes print an error when Ctrl-C reaches them, so the logs of the nodes prove no crash.
+            return unreadable(unknown);
+        }
         return endedEarly(run.loggedCrash()
                 .map(reason -> new HarnessFailure(CellStatus.CRASHED, reason))
                 .orElse(new HarnessFailure(CellStatus.UNREADABLE, unknown)));

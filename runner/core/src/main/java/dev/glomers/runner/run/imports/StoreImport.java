@@ -1,5 +1,6 @@
 package dev.glomers.runner.run.imports;
 
+import dev.glomers.bench.result.TestResult;
 import static dev.glomers.runner.experiment.Cell.idOf;
 
 import dev.glomers.bench.check.StoredHistory;
@@ -10,6 +11,7 @@ import dev.glomers.bench.offline.CheckRequest;
 import dev.glomers.bench.offline.HistoryCheck;
 import dev.glomers.bench.offline.InvalidCheckException;
 import dev.glomers.bench.support.Version;
+import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.HistoryFile;
 import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.checkers.text.Plural;
@@ -202,7 +204,13 @@ public record StoreImport(String experiment, List<Cell> cells, List<String> left
         Path store = directory.resolve("store");
         StoreReader reader = new StoreReader(Optional.of(store), store.resolve("console.txt"));
         CellResult result = judged(store, reader);
-        if (result.status() == CellStatus.UNREADABLE && isLogJudged(store)) {
+        Optional<CheckReport> ofLog = result.status() == CellStatus.UNREADABLE ? checkLog(store) : Optional.empty();
+        if (ofLog.flatMap(CheckReport::cutoff).isPresent()) {
+            TestResult stopped = TestResult.unchecked(Optional.empty(), List.of())
+                    .withAnalysis(ofLog.get().verdict(), List.of(), Optional.empty());
+            result = CellResult.of(stopped, result.logs());
+        } else if (ofLog.isPresent()) {
+            addFiles(store, ofLog.get());
             reader = new StoreReader(Optional.of(store), store.resolve("console.txt"));
             String whose = "The test left only its log, so this is the verdict of glomers check on the ops in it.";
             result = reader.left().with(CellWarning.other(whose)).withStated(Optional.empty());
@@ -232,7 +240,9 @@ public record StoreImport(String experiment, List<Cell> cells, List<String> left
                         null,
                         null,
                         null,
-                        result.test().faultEffects().all(),
+                        result.test().history().filter(History::hasTimes).isPresent()
+                                ? result.test().faultEffects().all()
+                                : List.of(),
                         null,
                         null)
                 .withBlame(result.test().areNodesToBlame())
@@ -245,28 +255,26 @@ public record StoreImport(String experiment, List<Cell> cells, List<String> left
         writer.writeCell(record);
     }
 
-    /**
-     * Judges the ops in the log of a test that left nothing else, and writes the missing files. Returns false if it
-     * can't.
-     */
-    private static boolean isLogJudged(Path store) throws IOException {
-        Path results = store.resolve("results.edn");
-        if (Files.exists(results) || StoreFile.history(store).isPresent()) {
-            return false;
+    /** Judges the ops in the log of a test that left nothing else. Empty if it can't. */
+    private static Optional<CheckReport> checkLog(Path store) throws IOException {
+        if (Files.exists(store.resolve("results.edn")) || StoreFile.history(store).isPresent()) {
+            return Optional.empty();
         }
-        CheckReport report;
         try {
             // The log says which workload it is of.
             CheckRequest request = CheckRequest.of(null, null, Map.of(), Map.of());
-            report = HistoryCheck.run(Path.of("."), request, Optional.empty(), store.toAbsolutePath());
+            return Optional.of(HistoryCheck.run(Path.of("."), request, Optional.empty(), store.toAbsolutePath()));
         } catch (InvalidCheckException | OutOfMemoryError e) {
-            return false;
+            return Optional.empty();
         }
+    }
+
+    /** Writes the history and the results of a whole test, of which only the log was left. */
+    private static void addFiles(Path store, CheckReport report) throws IOException {
         StoredHistory ops = StoredHistory.read(store, store);
         ops = ops.forWorkload(ops.guessedWorkload().orElse(""));
         HistoryFile.writeEdn(ops.history(), store.resolve("history.edn"));
-        Files.writeString(results, report.toEdn());
-        return true;
+        Files.writeString(store.resolve("results.edn"), report.toEdn());
     }
 
     /** Copies the store, unpacked, and results.edn beside it. Returns a warning if some files can't be read. */
