@@ -115,6 +115,17 @@ final class StoppedTestsTest {
     }
 
     @Test
+    void aStoppedTestOfTheSimulatorHasNoHistoryAndNoVerdict() throws IOException {
+        Files.writeString(folder.resolve("jepsen.log"), """
+                T+0.000000\tINFO\t[test runner] Running test:
+                {:workload :echo}
+                T+0.100000\tINFO\t[jepsen worker] 0 :invoke :echo "a"
+                """);
+
+        assertChecked(ExitCode.NOT_JUDGED, "It left no history", folder);
+    }
+
+    @Test
     void aLineThatWasCutProvesNothing() throws IOException {
         String ids = ops("0 :invoke :generate nil", "0 :ok :generate 1", "0 :invoke :generate nil", "0 :ok :generate 12");
 

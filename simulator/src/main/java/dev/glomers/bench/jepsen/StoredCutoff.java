@@ -1,5 +1,6 @@
 package dev.glomers.bench.jepsen;
 
+import java.nio.file.Files;
 import dev.glomers.bench.check.Cutoff;
 import java.util.EnumSet;
 import java.util.List;
@@ -51,6 +52,18 @@ public final class StoredCutoff {
         }
         // A harness writes its history only after the last op.
         return (mayBeLogged ? inLog(log) : Optional.<Cutoff>empty()).or(() -> Cutoff.shownBy(history, workload));
+    }
+
+    /** Present for the store of a test that the simulator began, and did not bring to its last op. */
+    public static Optional<Cutoff> ofUnwritten(Path store) {
+        if (!Files.isDirectory(store) || StoreFile.history(store).isPresent()) {
+            return Optional.empty();
+        }
+        HarnessLog log = log(store);
+        if (!log.has(HarnessLog.Fact.OF_BENCH)) {
+            return Optional.empty();
+        }
+        return hasCrashed(store, log) ? Optional.of(CRASHED) : inLog(log);
     }
 
     /** Present if the store's results count more ops than this history has. */

@@ -1,5 +1,8 @@
 package dev.glomers.bench.offline;
 
+import dev.glomers.checkers.Checks;
+import java.util.Map;
+import dev.glomers.bench.jepsen.TestFacts;
 import dev.glomers.bench.check.Cutoff;
 import dev.glomers.bench.jepsen.StoredCutoff;
 import dev.glomers.bench.check.EvidenceFiles;
@@ -44,9 +47,13 @@ public final class HistoryCheck {
     public static CheckReport run(Path file, CheckRequest request, Optional<Path> out, Path workingDirectory)
             throws IOException {
         Optional<ResultsDirectory> results = out.map(name -> ResultsDirectory.create(workingDirectory, name));
+        Path whole = workingDirectory.resolve(file).toAbsolutePath();
+        Optional<CheckReport> unwritten = withoutHistory(whole);
+        if (unwritten.isPresent()) {
+            return unwritten.get();
+        }
         StoredHistory found = read(file, workingDirectory);
         CheckBasis first = basis(request, found);
-        Path whole = workingDirectory.resolve(file).toAbsolutePath();
         Optional<Cutoff> cutoff = StoredCutoff.of(StoredHistory.fileOf(whole), found.history(), first.name());
         // The warnings would only say what the test did not get to.
         Supplier<List<String>> warnings =
@@ -73,6 +80,19 @@ public final class HistoryCheck {
                 allWarnings,
                 explanations,
                 cutoff);
+    }
+
+    /** The simulator writes a history only after the last op, and its log lacks what the checkers need of an op. */
+    private static Optional<CheckReport> withoutHistory(Path store) throws IOException {
+        Optional<Cutoff> cutoff = StoredCutoff.ofUnwritten(store);
+        if (cutoff.isEmpty()) {
+            return Optional.empty();
+        }
+        String why = cutoff.get().reason() + " It left no history to check.";
+        Verdict verdict = Verdict.compose(Map.of(Checks.WORKLOAD, Verdict.unknown(why)));
+        String workload = TestFacts.of(store).parameters().getOrDefault("workload", "");
+        return Optional.of(
+                new CheckReport("workload", workload, 0, verdict, List.of(), List.of(), List.of("Unknown: " + why), cutoff));
     }
 
     private static Judgement ofPart(Cutoff cutoff, CheckRequest request, StoredHistory found) {
