@@ -265,7 +265,7 @@ $unsafe{Chart.shapes()}
 <div><dt>reused from</dt><dd>${cell.reusedFrom()}</dd></div>
 @endif
 <div><dt>started</dt><dd>${cell.start().truncatedTo(java.time.temporal.ChronoUnit.SECONDS).toString()}</dd></div>
-<div><dt>took</dt><dd>${Numbers.duration(cell.duration())}</dd></div>
+<div><dt>took</dt><dd>${cell.measuredDuration().map(Numbers::duration).orElse("–")}</dd></div>
 <div><dt>test</dt><dd>${cell.id()}</dd></div>
 </dl>
 </section>

@@ -1,5 +1,6 @@
 package dev.glomers.bench.benchmark;
 
+import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.Completion;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -41,7 +42,9 @@ final class GrowingSet implements SerialSystem {
 
     @Override
     public Optional<Request> last(int process) {
-        return haveReadLast.add(process) ? Optional.of(Request.of("read", null)) : Optional.empty();
+        return haveReadLast.add(process)
+                ? Optional.of(Request.of("read", null).with(Keyword.of("final?"), true))
+                : Optional.empty();
     }
 
     @Override

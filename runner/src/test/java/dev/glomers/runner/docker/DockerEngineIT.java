@@ -127,7 +127,7 @@ final class DockerEngineIT {
                 timeout: 9 s
                 """.formatted(NODES);
 
-        Command.Ended ended = glomers(experiment).run().expect(1);
+        Command.Ended ended = glomers(experiment).run().expect(4);
 
         CellRecord cell = run().cells().get(0);
         assertEquals(CellStatus.TIMED_OUT, cell.status(), ended.output());

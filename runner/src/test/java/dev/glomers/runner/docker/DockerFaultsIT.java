@@ -149,7 +149,7 @@ final class DockerFaultsIT {
                 # The test ends when the heap is full. A busy machine needs longer to fill it.
                 options: {node-count: 1, time-limit: 180, rate: 500, concurrency: 4n}
                 node: g-set
-                """, "--retries", "2").run().expect(1);
+                """, "--retries", "2").run().expect(4);
 
         CellRecord cell = run().cells().get(0);
         assertEquals(CellStatus.OUT_OF_MEMORY, cell.status(), ended.output());
@@ -170,7 +170,7 @@ final class DockerFaultsIT {
                 memory: {harness: 64 MiB, nodes: 64 MiB}
                 options: {node-count: 1, time-limit: 3, rate: 10}
                 node: NODES/echo.sh
-                """, "--image", GreedyImage.name()).run().expect(1);
+                """, "--image", GreedyImage.name()).run().expect(4);
 
         CellRecord cell = run().cells().get(0);
         assertEquals(CellStatus.OUT_OF_MEMORY, cell.status(), ended.output());

@@ -48,8 +48,9 @@ public record Cutoff(String reason) {
                     + (open == 1 ? " is" : " are") + " open. In a whole history, each ends with ok, fail or info."));
         }
         return hasFinalReads(workload) && endsBeforeFinalReads(history)
-                ? Optional.of(new Cutoff(
-                        "The history was cut short: it ends before the final reads of the workload " + workload + "."))
+                ? Optional.of(new Cutoff("The history was cut short: it ends before the final reads of the workload "
+                        + workload + ", which have :final? true or follow a rest of " + Workloads.RECOVERY_SECONDS
+                        + " s."))
                 : Optional.empty();
     }
 

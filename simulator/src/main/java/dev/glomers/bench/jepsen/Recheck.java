@@ -1,5 +1,6 @@
 package dev.glomers.bench.jepsen;
 
+import dev.glomers.bench.check.Cutoff;
 import dev.glomers.bench.check.MemoryErrors;
 import dev.glomers.bench.check.StoredHistory;
 import dev.glomers.bench.explain.VerdictText;
@@ -27,7 +28,12 @@ public record Recheck(Path store, Verdict verdict) {
     public static Optional<Recheck> of(Path store, Optional<History> known) throws IOException {
         StoredHistory stored =
                 known.isPresent() ? StoredHistory.of(store, known.get()) : StoredHistory.read(store, Path.of(""));
-        return verdict(stored).map(verdict -> new Recheck(store, verdict));
+        Optional<Cutoff> cutoff = stored.asked()
+                .flatMap(options -> StoredCutoff.of(StoredHistory.fileOf(store), stored.history(), options.workload()));
+        Optional<Verdict> verdict = cutoff.isPresent()
+                ? verdict(stored.closed()).map(asIfWhole -> cutoff.get().limit(asIfWhole, stored.history()))
+                : verdict(stored);
+        return verdict.map(found -> new Recheck(store, found));
     }
 
     /** Writes the verdict into the store, and returns the sentences that explain it. */

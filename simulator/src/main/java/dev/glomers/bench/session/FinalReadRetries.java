@@ -13,8 +13,6 @@ import dev.glomers.bench.workload.generator.Plan;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.checkers.EmptyResultChecker;
-import dev.glomers.checkers.OnceChecker;
-import dev.glomers.checkers.SameElementsChecker;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.edn.Edn;
@@ -43,10 +41,6 @@ final class FinalReadRetries {
     private static final long MAX_PROGRESS_NANOS = Duration.ofHours(1).toNanos();
 
     private static final long FIRST_PAUSE_NANOS = Duration.ofSeconds(2).toNanos();
-    /** The kinds that can disappear with time, beside those of the category of convergence. */
-    private static final List<AnomalyKind> LATE_EFFECTS =
-            List.of(OnceChecker.LOST_EFFECT, SameElementsChecker.UNMATCHED_ELEMENT);
-
     private final TestPlan plan;
     private final Workload workload;
     private final Function<History, Verdict> checks;
@@ -161,7 +155,7 @@ final class FinalReadRetries {
     }
 
     private static boolean canDisappear(AnomalyKind kind) {
-        return kind.category() == AnomalyKind.Category.CONVERGENCE || LATE_EFFECTS.contains(kind);
+        return kind.category() == AnomalyKind.Category.CONVERGENCE;
     }
 
     /** Whether all clients got an error for one final read. {@link Hangs} deals with reads that time out. */

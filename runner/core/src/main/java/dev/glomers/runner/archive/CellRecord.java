@@ -43,8 +43,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param replay null if the test was not run a second time
  * @param maelstromVerdict what Maelstrom's results.edn says; null without that file, and on the simulator
  * @param faultEffects what each fault did
- * @param areNodesToBlame whether a test is unknown because its nodes did not serve; null for other statuses, and if nothing
- *     shows it
+ * @param areNodesToBlame whether a test is unknown because its nodes did not serve; false also for a test that was cut off
+ *     without a fault of theirs; otherwise null, and if nothing shows it
  * @param reusedFrom {@code <experiment>/<run-id>} of the run in which the test took place; null unless its result was reused
  */
 public record CellRecord(
@@ -125,9 +125,10 @@ public record CellRecord(
         return copy(this, set(CellRecord::maelstromVerdict).toNullable(verdict.orElse(null)));
     }
 
-    /** This cell with the reason why it is unknown, if it is. */
+    /** This cell with the reason why it is unknown or was cut off, if that is so. */
     public CellRecord withBlame(boolean areToBlame) {
-        Boolean stored = status == CellStatus.UNKNOWN ? Boolean.valueOf(areToBlame) : null;
+        boolean isStored = status == CellStatus.UNKNOWN || (status.isCutOff() && !areToBlame);
+        Boolean stored = isStored ? Boolean.valueOf(areToBlame) : null;
         return copy(this, set(CellRecord::areNodesToBlame).toNullable(stored));
     }
 
@@ -151,6 +152,7 @@ public record CellRecord(
 
     private boolean isInconclusive() {
         return (status == CellStatus.UNKNOWN && !Boolean.TRUE.equals(areNodesToBlame))
+                || (status.isCutOff() && Boolean.FALSE.equals(areNodesToBlame))
                 || status == CellStatus.NOT_HANDED_IN
                 || isLost();
     }
@@ -168,6 +170,12 @@ public record CellRecord(
     /** The line that says what a valid verdict rests on; empty without a basis. */
     public String basisInWords() {
         return basis == null ? "" : BasisText.of(basis);
+    }
+
+    /** Empty if the test did not start, or was imported without a log. */
+    public Optional<Duration> measuredDuration() {
+        boolean isUnknown = duration.isZero() && (engine.equals(RunManifest.IMPORTED) || isLost());
+        return status.isStarted() && !isUnknown ? Optional.of(duration) : Optional.empty();
     }
 
     /** Whether the engine could not run the cell. Then the result says nothing about the node. */

@@ -30,6 +30,11 @@ public enum CellStatus implements Labeled {
         return this != NOT_BUILT && this != NOT_HANDED_IN && this != NOT_RUN;
     }
 
+    /** Whether Glomers or the machine ended the test, which can happen to correct nodes. */
+    public boolean isCutOff() {
+        return this == TIMED_OUT || this == OUT_OF_MEMORY;
+    }
+
     public boolean isVerdict() {
         return this == VALID || this == INVALID || this == UNKNOWN;
     }

@@ -70,7 +70,7 @@ record GradedTest(
                         result.test().faultEffects().all(),
                         null,
                         null)
-                .withBlame(result.test().areNodesToBlame())
+                .withBlame(result.areNodesToBlame())
                 .withStatedVerdict(result.stated());
     }
 }

@@ -129,7 +129,7 @@ public record Grading(CellResult result, List<ExpectationResult> results, Grade 
     /** The same outcome as the test's record has, unless a further step is left unfinished. */
     public Outcome outcome() {
         boolean lacksVerdict =
-                result.status() == CellStatus.UNKNOWN && !result.test().areNodesToBlame();
+                (result.status() == CellStatus.UNKNOWN || result.status().isCutOff()) && !result.areNodesToBlame();
         // Searches judge thousands of tests, and only those without a verdict need their metrics here.
         Set<String> measured = lacksVerdict ? result.metrics().keySet() : Collections.emptySet();
         return Outcome.of(result.status(), grade, results, measured, lacksVerdict);

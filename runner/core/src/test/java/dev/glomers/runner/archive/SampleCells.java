@@ -176,7 +176,7 @@ public final class SampleCells {
                         List.of(),
                         null,
                         null)
-                .withBlame(areNodesToBlame);
+                .withBlame(areNodesToBlame || status.isCutOff());
     }
 
     private List<String> argv() {

@@ -9,6 +9,7 @@ import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunManifest.PlannedCell;
@@ -167,6 +168,12 @@ final class ExperimentRunIT {
                         "good", CellStatus.VALID),
                 statuses(archived));
         assertEquals(1, engineFailures(archived));
+        assertEquals(
+                List.of("times-out"),
+                archived.cells().stream()
+                        .filter(cell -> cell.outcome() == Outcome.UNDECIDED)
+                        .map(CellRecord::id)
+                        .toList());
         assertFalse(isStopped);
         assertEquals(
                 List.of("good"),

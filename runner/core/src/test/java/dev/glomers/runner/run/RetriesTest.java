@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.ReportChoice;
@@ -185,6 +186,7 @@ final class RetriesTest {
         CellRecord cell = run(new Script("eat"), 0);
 
         assertEquals(CellStatus.OUT_OF_MEMORY, cell.status());
+        assertEquals(Outcome.UNDECIDED, cell.outcome());
         assertTrue(
                 cell.explanation()
                         .startsWith("Out of memory: the container ran out of its 64 MiB of memory, so the engine was"

@@ -117,7 +117,7 @@ record TestTable(Terminal terminal, Run run) {
     }
 
     private static String time(CellRecord cell) {
-        return cell.status().isStarted() ? Timing.show(cell.duration()) : "";
+        return cell.measuredDuration().map(Timing::show).orElse("");
     }
 
     /** A column with at least this many decimals. A single test shows its figures even if it has failed, and all show what they lost. */

@@ -12,6 +12,7 @@ import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Metric;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -121,6 +122,17 @@ public record CellResult(
     /** By their labels. */
     public SortedMap<String, Double> metrics() {
         return lazyMetrics.get();
+    }
+
+    /** Whether the nodes are the reason why a test is unknown or was cut off, so that it fails. */
+    public boolean areNodesToBlame() {
+        if (!status().isCutOff()) {
+            return test.areNodesToBlame();
+        }
+        Set<Warning.Kind> lasting = EnumSet.of(Warning.Kind.CRASH, Warning.Kind.HANG, Warning.Kind.MUTED);
+        return harnessFailure.filter(HarnessFailure::areNodesToBlame).isPresent()
+                || test.warnings().stream()
+                        .anyMatch(warning -> lasting.contains(warning.kind()) && !warning.node().isEmpty());
     }
 
     /** Whether the test ended early because a node answered too late, which a busy machine can cause. */

@@ -7,9 +7,17 @@ import dev.glomers.checkers.text.Cut;
 import dev.glomers.runner.archive.CellStatus;
 import java.util.Optional;
 
-/** Why a harness could not bring a test to its end, or why its results are unusable. This says nothing about the nodes. */
-public record HarnessFailure(CellStatus status, String explanation) {
+/**
+ * Why a harness could not bring a test to its end, or why its results are unusable.
+ *
+ * @param areNodesToBlame whether a node is known to have kept the harness from ending
+ */
+public record HarnessFailure(CellStatus status, String explanation, boolean areNodesToBlame) {
     private static final int MAX_REASON_LENGTH = 300;
+
+    public HarnessFailure(CellStatus status, String explanation) {
+        this(status, explanation, false);
+    }
 
     /** @param hasHistory whether the last operation had completed */
     public static HarnessFailure of(Abort abort, boolean hasHistory) {

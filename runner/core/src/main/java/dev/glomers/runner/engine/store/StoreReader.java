@@ -39,7 +39,11 @@ public final class StoreReader {
     /** For a test that was killed at its time limit. */
     public CellResult timedOut(String explanation) {
         // Threads of the harness may wait forever for one that ended without memory.
-        return run.isOutOfMemory() ? ranOutOfHeap() : failed(CellStatus.TIMED_OUT, run.waitingForNodes() + explanation);
+        if (run.isOutOfMemory()) {
+            return ranOutOfHeap();
+        }
+        String waiting = run.waitingForNodes();
+        return unchecked().with(new HarnessFailure(CellStatus.TIMED_OUT, waiting + explanation, !waiting.isEmpty()));
     }
 
     /** For a test whose harness was killed because it used too much memory. */

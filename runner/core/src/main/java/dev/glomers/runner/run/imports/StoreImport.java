@@ -245,7 +245,7 @@ public record StoreImport(String experiment, List<Cell> cells, List<String> left
                                 : List.of(),
                         null,
                         null)
-                .withBlame(result.test().areNodesToBlame())
+                .withBlame(result.areNodesToBlame())
                 .withBasis(result.test().basis())
                 .withStatedVerdict(result.stated());
         if (PackedStore.isFor(record)) {

@@ -184,6 +184,9 @@ final class StoreReaderTest {
                 + " Killed.";
 
         assertEquals("A node did not answer init as it must" + left, timedOut(launched));
+        assertTrue(new StoreReader(Optional.of(folder), folder.resolve("console.txt"))
+                .timedOut("Killed.")
+                .areNodesToBlame());
         assertEquals(
                 "The test was over" + left,
                 timedOut("2026-12-18 00:26:11,700{GMT}	INFO	[jepsen test runner] jepsen.core: Relative time begins"
