@@ -23,7 +23,7 @@ jobs:
           - name: faults
             command: |
               ./mvnw --batch-mode --no-transfer-progress -DskipTests package
-              .ci/keep-going ./mvnw -Dtest=MaelstromFaultsIT,MaelstromIsolationIT,MaelstromVerdictsIT,DifferencesFromMaelstromIT test
+              .ci/keep-going ./mvnw -Dtest=MaelstromFaultsIT,MaelstromIsolationIT,MaelstromVerdictsIT,DifferencesFromMaelstromIT,StrictVerdictsIT test
               .ci/check-skips /dev/null
           - name: verdicts
             command: measurements/measure official-verdicts

@@ -64,7 +64,7 @@ class BeginnersNodesIT {
     }
 
     @Test
-    void whatAReadShowsTwiceIsAWarningAndStrictlyAMistake(@TempDir Path directory) {
+    void whatAReadShowsTwiceIsOnlyAWarningEvenWithTheStrictChecks(@TempDir Path directory) {
         needs(Need.PYTHON);
         String test =
                 "test -w broadcast --node-count 1 --time-limit 2 --rate 10 --seed 7 --bin " + NODES.resolve("node.py");
@@ -72,8 +72,7 @@ class BeginnersNodesIT {
         assertEquals(Bench.VALID, usual.exitCode(), usual::toString);
         assertTrue(usual.console().contains(" a value more than once, the first one at index "), usual::toString);
         BenchRun strict = BenchRun.of(directory, test + " --strict -- shows-values-twice");
-        assertEquals(Bench.INVALID, strict.exitCode(), strict::toString);
-        String first = strict.told().findFirst().orElse("");
-        assertTrue(first.matches("\\d+ values were shown more than once by one read: .*"), strict::toString);
+        assertEquals(Bench.VALID, strict.exitCode(), strict::toString);
+        assertTrue(strict.console().contains(" a value more than once, the first one at index "), strict::toString);
     }
 }

@@ -154,7 +154,6 @@ class ForeignHistoriesIT {
                 "write | 0 | 0 ; read | nil | nil ; cas | [0 1] | [0 1]")) {
             BenchRun run = check("history.edn", ops(lost), "-w lin-kv");
             assertExit(0, run);
-            assertSays("; Warning: Process 1 found nothing", run);
             BenchRun strict = check("history.edn", ops(lost), "-w lin-kv --strict");
             assertExit(1, strict);
             assertSays("though a write there had been acknowledged", strict);
@@ -164,6 +163,8 @@ class ForeignHistoriesIT {
         assertExit(1, check("history.edn", map, "--strict"));
         for (String fine : List.of(
                 "read | nil | nil ; write | 1 | 1",
+                "write | 1 | 1 ; read :error \"leader not found\" | nil | nil | fail ; read | nil | 1",
+                "write | 1 | 1 ; read :error [:timeout \"key not found in time\"] | nil | nil | fail ; read | nil | 1",
                 "write | 1 | 1 | info ; read | nil | nil ; write | 2 | 2",
                 "write | 1 | 1 ; write | nil | nil ; read | nil | nil",
                 "write | [3 1] | [3 1] ; read | [4 nil] | [4 nil]")) {

@@ -59,14 +59,14 @@ class ShrinkIT {
         BenchRun failed = BenchRun.of(
                 directory,
                 "test -w echo --program broadcast --node-count 3 --time-limit 5 --latency 10 --latency-dist uniform"
-                        + " --nemesis partition,kill --strict --seed 1 -- --strategy star");
+                        + " --nemesis partition,kill --seed 1 -- --strategy star");
         assertEquals(Bench.INVALID, failed.exitCode(), failed::toString);
         BenchRun shrunk = BenchRun.of(directory, "shrink store/latest --trials 20");
         assertEquals(Bench.VALID, shrunk.exitCode(), shrunk::toString);
         assertTrue(shrunk.console().contains("\nFails: "), shrunk::toString);
         assertTrue(
                 Files.readString(directory.resolve("shrunk.txt"))
-                        .contains(" --strict --fault-model 6 -- --strategy star\n"),
+                        .contains(" --no-strict --fault-model 6 -- --strategy star\n"),
                 shrunk::toString);
 
         BenchRun.of(directory, "test -w echo --program echo --time-limit 1 --seed 1");

@@ -119,15 +119,14 @@ class WebVerdictsIT {
     }
 
     @Test
-    void aKilledNodeIsStartedForARetryOnlyIfServerErrorsFailTheTest() throws IOException {
+    void errorsThatNeverEndFailTheTestUnlessTheWorkloadIgnoresThem() throws IOException {
         Files.writeString(directory.resolve("killed.txt"), RESTART + "13000 kill app\n");
 
-        BenchRun lenient = run("test", "broken-worker", JOBS, "--scenario killed.txt");
-        assertShows(lenient, Bench.VALID);
-        assertFalse(lenient.console().contains("did not recover"), lenient::toString);
+        BenchRun usual = run("test", "broken-worker", JOBS, "--scenario killed.txt");
+        assertShows(usual, Bench.INVALID, "The system did not recover");
 
-        BenchRun strict = run("test", "broken-worker", STRICT_JOBS, "--scenario killed.txt");
-        assertShows(strict, Bench.INVALID, "The system did not recover");
+        String ignoring = JOBS + "  server-errors: ignore\n";
+        assertShows(run("test", "broken-worker", ignoring, "--scenario killed.txt"), Bench.VALID);
     }
 
     @Test

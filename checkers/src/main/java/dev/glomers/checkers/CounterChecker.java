@@ -32,7 +32,7 @@ public record CounterChecker(boolean isStrict) implements Checker {
                     "wrong-sum", "A final read of a counter is not a possible sum of the additions.")
             .in(AnomalyKind.Category.CONVERGENCE);
     public static final AnomalyKind IMPOSSIBLE_READ =
-            new AnomalyKind("impossible-read", "A read of a counter contradicts the additions or the reads before it.");
+            new AnomalyKind("impossible-read", "A read of a counter is no sum of the additions that had begun by then.");
 
     public CounterChecker() {
         this(false);
@@ -61,7 +61,8 @@ public record CounterChecker(boolean isStrict) implements Checker {
                 "errors", errors.isEmpty() ? null : EdnList.copyOf(errors),
                 "final-reads", EdnList.copyOf(reads.stream().map(Op::value).toList()),
                 "acceptable", acceptable.toEdn());
-        List<CounterBounds.Violation> impossible = isStrict ? CounterBounds.violations(history) : List.of();
+        // Reads on the way to a wrong sum show the same mistake, which keeps the name that it has on Maelstrom.
+        List<CounterBounds.Violation> impossible = isStrict && wrong.isEmpty() ? CounterBounds.violations(history) : List.of();
         if (isStrict) {
             results.put(
                     Keyword.of("impossible-reads"),
@@ -73,7 +74,7 @@ public record CounterChecker(boolean isStrict) implements Checker {
         wrong.stream().limit(Anomaly.MAX_PER_KIND).forEach(read -> anomalies.add(wrongSum(read, acceptable.toEdn())));
         impossible.stream()
                 .limit(Anomaly.MAX_PER_KIND)
-                .forEach(violation -> anomalies.add(impossibleRead(violation.ops())));
+                .forEach(violation -> anomalies.add(impossibleRead(List.of(violation.read()))));
         return Verdict.of(errors.isEmpty() && impossible.isEmpty(), results).withAnomalies(anomalies);
     }
 

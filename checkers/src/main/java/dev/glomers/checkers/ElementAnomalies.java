@@ -38,9 +38,13 @@ public record ElementAnomalies(History history) {
                 SetChecker.UNEXPECTED_VALUE,
                 elements,
                 element -> new Finding(
-                        OpText.value(element) + " was read, but nobody had added it.",
+                        OpText.value(element) + " was read, but nobody had added it" + (isSent(element) ? " yet." : "."),
                         "",
                         oks(op -> contains(op, element))));
+    }
+
+    private boolean isSent(@Nullable Object element) {
+        return element != null && history.clientOps().anyMatch(op -> op.type() == OpType.INVOKE && element.equals(op.value()));
     }
 
     /** Elements that one read returned more than once. */
@@ -83,7 +87,8 @@ public record ElementAnomalies(History history) {
                 .filter(op -> op.type() == OpType.OK && op.value() instanceof Collection<?>)
                 .sorted(Comparator.comparing(history::began).reversed())
                 .takeWhile(read -> history.began(read) >= added && !contains(read, element))
-                .reduce((later, earlier) -> earlier);
+                .reduce((later, earlier) -> earlier)
+                .or(() -> lastReadWithout(element));
         String known = adds.isEmpty() ? " had been read" : " was acknowledged" + OpText.at(adds.get(0));
         String lost = firstMiss
                 .map(read -> ", but is missing in " + whatWasRead(read))
@@ -93,6 +98,13 @@ public record ElementAnomalies(History history) {
                 .limit(Anomaly.MAX_OPS)
                 .toList();
         return adds.isEmpty() ? new Finding(explanation, "", ops) : loss(explanation, element, adds.get(0), ops);
+    }
+
+    /** The final read of one node can lack an element that a later read of another node has. */
+    private Optional<Op> lastReadWithout(@Nullable Object element) {
+        return history.clientOps()
+                .filter(op -> op.isOk("read") && op.value() instanceof Collection<?> && !contains(op, element))
+                .max(Comparator.comparing(history::began));
     }
 
     private Finding describeDuplicate(@Nullable Object element) {

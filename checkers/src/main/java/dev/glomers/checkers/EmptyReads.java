@@ -23,7 +23,10 @@ public final class EmptyReads {
     public static final AnomalyKind EMPTY_READ = new AnomalyKind(
             "empty-read", "A read found no value, although a write was acknowledged before and nothing deletes keys.");
 
-    private static final Pattern NOT_FOUND = Pattern.compile("(?is)key-does-not-exist|no.?such.?key|not.?found");
+    /** The names that tools give to the error. Any other thing that is not found, such as a leader, is no missing key. */
+    private static final Pattern NOT_FOUND =
+            Pattern.compile("(?is)key-does-not-exist|no.?such.?key|(key.?|^\\W*)not.?found");
+
 
     private static final List<String> READS = List.of("read", "get");
     private static final List<String> WRITES = List.of("write", "cas", "put", "append");
@@ -79,9 +82,7 @@ public final class EmptyReads {
             Object change = pair.get(1);
             Object value = op.f().equals("cas") && change instanceof List<?> ? Edn.at(change, 1) : change;
             if (READS.contains(op.f())) {
-                String error = op.type() == OpType.FAIL ? Edn.write(op.extra().get(Keyword.of("error"))) : "";
-                if (value == null
-                        && (op.type() == OpType.OK || NOT_FOUND.matcher(error).find())) {
+                if (value == null && (op.type() == OpType.OK || isNotFound(op))) {
                     reads.add(op);
                 }
             } else if (value == null) {
@@ -92,6 +93,13 @@ public final class EmptyReads {
         }
         reads.removeIf(read -> written.getOrDefault(keyOf(read), Integer.MAX_VALUE) > history.began(read));
         return reads;
+    }
+
+    /** An error of the form {@code [code text]} counts by its code, since a node may write anything into the text. */
+    private static boolean isNotFound(Op read) {
+        Object error = read.extra().get(Keyword.of("error"));
+        Object name = Edn.at(error, 0) instanceof Keyword code ? code : error;
+        return read.type() == OpType.FAIL && NOT_FOUND.matcher(Edn.write(name)).find();
     }
 
     /** What is wrong, in a sentence without an end. */

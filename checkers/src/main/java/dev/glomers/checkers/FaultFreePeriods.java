@@ -1,5 +1,6 @@
 package dev.glomers.checkers;
 
+import java.util.List;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
@@ -18,6 +19,16 @@ public final class FaultFreePeriods {
     private static final long RESPONSE_NANOS = 1_000_000_000;
 
     private FaultFreePeriods() {}
+
+    /** Whether every fault had ended so long before this op that the nodes have had time to recover. */
+    static boolean haveEndedBefore(History history, Op invocation) {
+        List<Op> withOnlyThis = history.ops().stream()
+                .filter(op -> !op.isClient()
+                        || op.index() == invocation.index()
+                        || op.type() != OpType.INVOKE && history.began(op) == invocation.index())
+                .toList();
+        return !functions(History.part(withOnlyThis)).isEmpty();
+    }
 
     /** The functions with an op that ended, or went on for long enough, while nodes had recovered from all faults. */
     public static Set<String> functions(History history) {

@@ -24,8 +24,12 @@ import org.jspecify.annotations.Nullable;
  * <p>This is {@code set-full} of Jepsen 0.3.7, including its quirks: it allows elements that a read returns twice or
  * that nobody added, and {@code :duplicated} is always empty. Jepsen's documentation explains the keys. Latencies are
  * in ms; {@code :stable-latencies} and {@code :lost-latencies} map quantiles to latencies, and are left out if empty.
+ *
+ * @param judgesEachFinalRead see {@link #withEachFinalRead}
+ * @param isOfMaelstrom see {@link #ofMaelstrom}
  */
-public record SetFullChecker(String addFunction, boolean isStrict) implements Checker {
+public record SetFullChecker(String addFunction, boolean isStrict, boolean judgesEachFinalRead, boolean isOfMaelstrom)
+        implements Checker {
     public static final AnomalyKind DUPLICATE_VALUE = new AnomalyKind(
                     "duplicate-value", "Clients received an element more often than it was added.")
             .storedAs("duplicated");
@@ -34,25 +38,46 @@ public record SetFullChecker(String addFunction, boolean isStrict) implements Ch
     /** 0 and 1 are integers in results.edn. */
     private static final List<Number> QUANTILES = List.of(0L, 0.5, 0.95, 0.99, 1L);
 
+    public SetFullChecker(String addFunction, boolean isStrict) {
+        this(addFunction, isStrict, isStrict, false);
+    }
+
     /** @param addFunction the function that adds its value: {@code broadcast}, {@code add} */
     public static SetFullChecker of(String addFunction) {
         return new SetFullChecker(addFunction, false);
     }
 
     /**
+     * The checker of Maelstrom's workloads. Their reads return a list whose values need not be distinct, and those of g-set
+     * have no mark if they are final.
+     */
+    public static SetFullChecker ofMaelstrom(String addFunction) {
+        return new SetFullChecker(addFunction, false, false, true);
+    }
+
+    /** Also calls an element lost if any final read lacks it, and not only the one that happened to begin last. */
+    public SetFullChecker withEachFinalRead() {
+        return new SetFullChecker(addFunction, isStrict, true, isOfMaelstrom);
+    }
+
+    /**
      * Also reports elements that a read returned before any add of them had begun, in {@code :unexpected-count} and
-     * {@code :unexpected}, and those that a read returned more than once, in {@code :duplicated-count} and {@code
-     * :duplicated}, with the most times. Both make the history invalid.
+     * {@code :unexpected}, and those that a read returned more often than they were added, in {@code
+     * :duplicated-count} and {@code :duplicated}, with the most times. Both make the history invalid. This includes
+     * {@link #withEachFinalRead}.
      */
     @Override
     public SetFullChecker strict() {
-        return new SetFullChecker(addFunction, true);
+        return new SetFullChecker(addFunction, true, true, isOfMaelstrom);
     }
 
     @Override
     public Verdict check(History history) {
         List<ElementTimeline> timelines =
                 sortedIfPossible(ElementTimelines.of(history, addFunction), ElementTimeline::element);
+        if (judgesEachFinalRead) {
+            timelines = new FinalSetReads(history, isOfMaelstrom).judge(timelines);
+        }
         List<ElementTimeline> stable = having(timelines, Outcome.STABLE);
         List<ElementTimeline> lost = having(timelines, Outcome.LOST);
         // A read missed these elements after they were known, though later ones return them.
@@ -71,9 +96,10 @@ public record SetFullChecker(String addFunction, boolean isStrict) implements Ch
         ElementAnomalies describe = new ElementAnomalies(history);
         List<Anomaly> anomalies = new ArrayList<>(
                 describe.lost(lost.stream().map(ElementTimeline::element).toList()));
-        if (isStrict) {
+        // An element in another form is both lost and unexpected. That mistake keeps the name that it has on Maelstrom.
+        if (isStrict && lost.isEmpty()) {
             List<@Nullable Object> unexpected = unexpected(history);
-            Map<@Nullable Object, Long> repeated = RepeatedElements.of(history).times();
+            Map<@Nullable Object, Long> repeated = isOfMaelstrom ? Map.of() : repeated(history);
             results.putAll(Edn.map(
                     "unexpected-count", unexpected.size(),
                     "unexpected", EdnList.copyOf(unexpected),
@@ -128,6 +154,16 @@ public record SetFullChecker(String addFunction, boolean isStrict) implements Ch
         if (!quantiles.isEmpty()) {
             results.put(Keyword.of(name), quantiles);
         }
+    }
+
+    /** The elements that a read shows more often than clients have added them, each with the most times. */
+    private Map<@Nullable Object, Long> repeated(History history) {
+        Map<@Nullable Object, Long> adds = new LinkedHashMap<>();
+        history.clientOps().filter(op -> op.isInvocation(addFunction)).forEach(op -> adds.merge(op.value(), 1L, Long::sum));
+        Map<@Nullable Object, Long> repeated =
+                new LinkedHashMap<>(RepeatedElements.of(history).times());
+        repeated.entrySet().removeIf(each -> each.getValue() <= adds.getOrDefault(each.getKey(), 0L));
+        return repeated;
     }
 
     /** The elements that a read shows although no add of them had begun by its end; sorted, if they can be compared. */

@@ -200,30 +200,14 @@ class CounterCheckerTest {
     }
 
     @Test
-    void strictlyAProcessIsNotShownLessThanBefore() {
-        add(OpType.OK, 5).add(OpType.OK, 3).read(1, 8).read(2, 0);
+    void strictlyAReadMayBeOlderThanTheOneBefore() {
+        add(OpType.OK, 5).add(OpType.OK, 3).read(1, 8).read(1, 5).read(1, 0);
         assertEquals("", impossible());
-        assertEquals("5 [8 8]", read(1, 5).impossible());
     }
 
     @Test
-    void strictlyNegativeAddsMayExplainThatAProcessIsShownLess() {
-        add(OpType.OK, 5).read(1, 5).add(OpType.OK, -3).read(1, 2).read(1, 0);
-        assertEquals("", impossible());
-        assertEquals("-2 [-1 5]", read(2, 2).read(2, -2).impossible());
-    }
-
-    @Test
-    void strictlyAFinalReadHasWhatAnyReadHadBeforeThoughNobodyAcknowledgedIt() {
+    void strictlyAFinalReadMayLackAnIndeterminateAddThatAReadHasShown() {
         add(OpType.OK, 5).add(OpType.INFO, 3).read(1, 8).add(OpType.OK, 1);
-        assertEquals("", impossible());
-        assertEquals("6 [9 nil]", finalRead(6L).impossible());
-    }
-
-    @Test
-    void strictlyAFinalReadLacksWhatNoReadCanHaveLeftOut() {
-        add(OpType.OK, 5).add(OpType.INFO, -3).read(1, -3).finalRead(2L);
-        assertEquals("", impossible());
-        assertEquals("5 [nil 2]", finalRead(5L).impossible());
+        assertEquals("", finalRead(6L).impossible());
     }
 }

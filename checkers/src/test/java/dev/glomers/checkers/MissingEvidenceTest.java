@@ -36,7 +36,7 @@ class MissingEvidenceTest {
 
     @Test
     void aSetWithoutElementsLacksEvidence() {
-        assertTrue(MissingEvidence.explains(new SetFullChecker("add", false).check(EMPTY)));
+        assertTrue(MissingEvidence.explains(SetFullChecker.of("add").check(EMPTY)));
     }
 
     @Test

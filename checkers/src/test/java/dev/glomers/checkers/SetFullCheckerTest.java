@@ -1,5 +1,6 @@
 package dev.glomers.checkers;
 
+import dev.glomers.checkers.history.History;
 import static dev.glomers.checkers.HistoryNotation.history;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -194,9 +195,18 @@ class SetFullCheckerTest {
         assertEquals(Validity.INVALID, verdict.validity());
         assertEquals("2", get(verdict, "duplicated-count"));
         assertEquals("{1 3, 2 2}", get(verdict, "duplicated"));
+
+        Checker ofMaelstrom = SetFullChecker.ofMaelstrom("add").strict();
+        assertEquals(Validity.VALID, ofMaelstrom.check(history(drawing)).validity());
         assertEquals(
                 List.of("2 reads show a value more than once, the first one at index 5: 1 up to 3 times.\n"
-                        + "Fix: keep values in a set, not in a list.\nWithout --strict this is allowed."),
-                new UncheckedAnomalies(history(drawing), SetFullChecker.of("add")).withFixes());
+                        + "Fix: keep values in a set, not in a list.\nThe workload allows this."),
+                new UncheckedAnomalies(history(drawing), ofMaelstrom).withFixes());
+    }
+
+    @Test
+    void strictlyAnElementThatWasAddedTwiceMayBeShownTwice() {
+        History history = history("0: |-add 1-| |-add 1-| |-read => [1 1]-|");
+        assertEquals(Validity.VALID, SetFullChecker.of("add").strict().check(history).validity());
     }
 }

@@ -124,7 +124,7 @@ final class ArchitectureIT {
             "process.program.{DirectoryShell,Launchers,SearchPath}",
             "input.compat.DisguisedNodes",
             // The names and values of options, faults and workloads.
-            "plan.{NetworkMode,OptionDomain,OptionType,StartDate,TestOption,Validity}",
+            "plan.{NetworkMode,OptionDomain,OptionType,StartDate,StrictFlags,TestOption,Validity}",
             "nemesis.{Fault,FaultReach,FaultScopes,FaultTiming,FaultTrait,Split}",
             "nemesis.{avoid.FaultPattern,compat.FormerPatterns,coverage.InjectionCounts,point.ShortHash}",
             "sim.{DiskOptions,EngineRules,FaultModel,Latency}",
@@ -134,6 +134,7 @@ final class ArchitectureIT {
             "nemesis.targeting.{FaultTarget,Grudge,Targets}",
             "sim.{DiskEvent,FileCall,NetworkStats,NodeNames,PeerTraffic,QuotedOutput,Seconds,ServiceCounts}",
             "nemesis.{FaultEffect,FaultEffects,FaultTraffic}",
+            "client.Cause",
             "picture.{Outage,SpacetimeScript}",
             "process.{LogTail,load.MachineLoad}",
             "process.nodelog",

@@ -74,7 +74,7 @@ final class SavedTestsTest {
                 .role(Role.serving(
                         "app", 2, application, new Readiness.HttpRequest(80, "GET /up", Duration.ofMillis(1500))))
                 .options(Map.of(
-                        TestOption.NEMESIS, "kill,partition", TestOption.LATENCY, "5", TestOption.STRICT, "true"))
+                        TestOption.NEMESIS, "kill,partition", TestOption.LATENCY, "5", TestOption.STRICT, "false"))
                 .concurrency(4)
                 .seed(7)
                 .clock(Clock.REAL)

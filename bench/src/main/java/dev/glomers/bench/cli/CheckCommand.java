@@ -1,5 +1,6 @@
 package dev.glomers.bench.cli;
 
+import java.util.Map;
 import dev.glomers.bench.cli.common.CheckFlags;
 import dev.glomers.bench.input.InvalidTestException;
 import dev.glomers.bench.input.OptionFlags;
@@ -80,7 +81,10 @@ final class CheckCommand implements BenchCommand {
         }
         CheckReport report;
         try {
-            CheckRequest request = CheckFlags.request(spec, value("--workload"), OptionFlags.checked(spec));
+            Map<TestOption, String> options = OptionFlags.checked(spec);
+            // This command stands in for Maelstrom.
+            options.putIfAbsent(TestOption.STRICT, "false");
+            CheckRequest request = CheckFlags.request(spec, value("--workload"), options);
             report = HistoryCheck.run(file, request, Optional.ofNullable(value("--out")), baseDirectory);
         } catch (InvalidCheckException e) {
             throw inMaelstromsWords(e);

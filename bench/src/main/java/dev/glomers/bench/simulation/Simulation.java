@@ -458,9 +458,19 @@ public final class Simulation {
         return set("consistencyModels", TestOption.CONSISTENCY_MODELS, String.join(",", models));
     }
 
-    /** Makes the checkers also report errors that Jepsen's checkers miss. */
+    /** Makes the checkers also report errors that Jepsen's checkers miss. This is the default. */
     public Simulation strict() {
-        return set("strict", TestOption.STRICT, true);
+        return strict(true);
+    }
+
+    /** Turns the strict checks on or off. Without them, the checkers give Maelstrom's verdict. */
+    public Simulation strict(boolean isOn) {
+        return set("strict", TestOption.STRICT, isOn);
+    }
+
+    /** Lets the clients of kafka begin to poll a key at its committed offset. Maelstrom's clients begin at 0. */
+    public Simulation pollFromCommitted() {
+        return set("pollFromCommitted", TestOption.POLL_FROM_COMMITTED, true);
     }
 
     /** Sets the fraction of operations that must succeed. */

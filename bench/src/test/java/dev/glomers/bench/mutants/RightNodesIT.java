@@ -92,7 +92,7 @@ class RightNodesIT {
 
     /** A strict check finds nothing more in what happened. */
     private static void assertSameStrictly(String workload, Outcome outcome) {
-        Checker checker = Checkers.workloadPart(workload, CheckOptions.DEFAULT);
+        Checker checker = Checkers.workloadPart(workload, CheckOptions.DEFAULT.withoutStrictChecks());
         Checker strict = Checkers.workloadPart(workload, CheckOptions.DEFAULT.withStrictChecks());
         if (outcome.history().clientOps().anyMatch(op -> op.type() == OpType.OK)) {
             assertEquals(
@@ -152,10 +152,9 @@ class RightNodesIT {
         run("kafka", seed, ALL_BUT_KILL, () -> new KafkaNode(KafkaLogs::right));
     }
 
-    /** A strict client begins at committed offsets. */
     @Seeds(SEEDS)
-    void aLogIsRightStrictly(long seed) {
-        run("kafka", seed, Simulation::strict, ALL_BUT_KILL, () -> new KafkaNode(KafkaLogs::right));
+    void aLogIsRightForClientsThatBeginAtCommittedOffsets(long seed) {
+        run("kafka", seed, Simulation::pollFromCommitted, ALL_BUT_KILL, () -> new KafkaNode(KafkaLogs::right));
     }
 
     @Seeds(SEEDS)

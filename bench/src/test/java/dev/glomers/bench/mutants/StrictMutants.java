@@ -35,10 +35,6 @@ final class StrictMutants {
         all.addAll(Mutants.of("g-counter", () -> new GossipCounter(GossipCounter.Flaw.NONE))
                 .with(mode)
                 .tampered(
-                        "forgets for a while",
-                        "workload impossible-reads",
-                        () -> changed("read", 7, StrictMutants::less))
-                .tampered(
                         "counts too much until the end",
                         "workload impossible-reads",
                         () -> changed("read", 7, StrictMutants::more))
@@ -117,12 +113,6 @@ final class StrictMutants {
                         () -> new TxnNode(TxnExecutions.olderRead()));
         all.addAll(registers.all());
         return all;
-    }
-
-    private static void less(Node node, ObjectNode body) {
-        if (node.nowNanos() < END_NANOS) {
-            body.put("value", Math.max(0, body.path("value").longValue() - 5));
-        }
     }
 
     private static void more(Node node, ObjectNode body) {

@@ -8,7 +8,6 @@ import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
 import dev.glomers.checkers.Validity;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +24,7 @@ class StrictMutantsIT {
 
     static Stream<Arguments> mutants() {
         List<Mutant> strict = StrictMutants.configured(Simulation::strict);
-        List<Mutant> asMaelstrom = StrictMutants.configured(UnaryOperator.identity());
+        List<Mutant> asMaelstrom = StrictMutants.configured(simulation -> simulation.strict(false));
         return LongStream.range(0, strict.size())
                 .mapToObj(i -> Arguments.of(strict.get((int) i), asMaelstrom.get((int) i)));
     }

@@ -66,6 +66,7 @@ final class WrongReplicas {
 
     private static Mutant uncaughtSet(String name, String sign, GossipSet.Flaw flaw) {
         return Mutants.of("g-set", () -> new GossipSet(true))
+                .with(simulation -> simulation.strict(false))
                 .wrong(name, sign, () -> new GossipSet(Words.SET, flaw))
                 .all()
                 .get(0);

@@ -97,7 +97,7 @@ final class TestPlanTest {
                         case AVAILABILITY, RATE -> "0.35";
                         default ->
                             option.isSwitch()
-                                    ? "true"
+                                    ? String.valueOf(!Boolean.parseBoolean(option.defaultValue()))
                                     : String.valueOf(
                                             100 + option.label().chars().sum() % 800);
                     });

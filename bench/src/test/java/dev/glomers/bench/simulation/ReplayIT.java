@@ -85,12 +85,12 @@ class ReplayIT {
                         + " --rate 12.5 --time-limit 4 --latency 30 --latency-dist exponential"
                         + " --nemesis partition,loss --nemesis-interval 0.7 --topology line"
                         + " --jitter 0.5 --stall 80 --stall-interval 2.5 --clock-drift 50 --availability 0.25"
-                        + " --seed 99 -- --strategy tree --fan-out 2"),
+                        + " --seed 99 --strict -- --strategy tree --fan-out 2"),
                 broadcast().run().replay());
         assertEquals(
                 Optional.of("bench/bin/bench test -w txn-rw-register --program 'my txn' --node-count 3 --concurrency 3"
                         + " --rate 50 --time-limit 1 --key-count 3 --max-txn-length 2"
-                        + " --max-writes-per-key 5 --consistency-models read-committed,read-atomic --strict"
+                        + " --max-writes-per-key 5 --consistency-models read-committed,read-atomic"
                         + " --availability total --seed 0 -- 'it'\\''s'"),
                 Simulation.of("txn-rw-register", () -> new TxnNode(TxnExecutions.right()))
                         .command(List.of("my txn", "it's"))
@@ -99,7 +99,7 @@ class ReplayIT {
                         .maxTxnLength(2)
                         .maxWritesPerKey(5)
                         .consistencyModels("read-committed", "read-atomic")
-                        .strict()
+                        .strict(false)
                         .availability(new Availability.Total())
                         .run()
                         .replay());

@@ -309,7 +309,7 @@ class TxnWorkloadIT {
                 .maxTxnLength(8)
                 .maxWritesPerKey(100)
                 .consistencyModels("read-uncommitted");
-        assertEquals(0, dirty(simulation), "Elle's own rules show nothing");
+        assertEquals(0, dirty(simulation.strict(false)), "Elle's own rules show nothing");
         assertTrue(dirty(simulation.strict()) >= 15, "those of strict do under most seeds: " + dirty(simulation));
     }
 

@@ -81,7 +81,7 @@ public record RwRegisterChecker(ElleOptions options, boolean isStrict) implement
         List<Dependencies> sources = new ArrayList<>();
         Dependencies writes = new RegisterDependencies(index, versions, Relation.WW);
         Dependencies overwrites = new RegisterDependencies(index, versions, Relation.RW);
-        if (isStrict) {
+        if (isStrict && options.assumes(Assumption.WRITES_FOLLOW_READS)) {
             // The first source that can explain a step names its relation. Writes go first, so that a cycle of writes
             // is shown as one.
             sources.add(writes);

@@ -8,8 +8,6 @@ import dev.glomers.checkers.RepeatedElements;
 import dev.glomers.checkers.SetFullChecker;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.edn.Edn;
-import dev.glomers.checkers.elle.ListAppendChecker;
-import dev.glomers.checkers.elle.RwRegisterChecker;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.LocalOps;
 import dev.glomers.checkers.history.Op;
@@ -19,24 +17,19 @@ import dev.glomers.checkers.linearizable.LinearizableRegisterChecker;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.checkers.text.Sentences;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Warns about what a history shows and the checker in use does not judge. The gaps of Maelstrom's checkers are known by
- * their types. Of any other checker, this claims only what that checker's own verdict on a sample shows.
+ * Warns about what a history shows and the checker in use does not judge, even with the strict checks. The gaps of
+ * Maelstrom's checkers are known by their types. Of any other checker, this claims only what that checker's own verdict on a
+ * sample shows.
  */
 public final class UncheckedAnomalies {
     private static final int MAX_SHOWN = 120;
-    private static final String NEEDS_STRICT = "Without --strict this is allowed.";
 
     private final History history;
     private final Checker checker;
@@ -63,19 +56,14 @@ public final class UncheckedAnomalies {
         List<Sentences> found = new ArrayList<>();
         if (checker instanceof SetFullChecker set) {
             missingFinalRead(set.addFunction()).ifPresent(found::add);
-            incompleteReads(set.addFunction()).ifPresent(found::add);
-            if (!set.isStrict()) {
+            if (set.isOfMaelstrom()) {
                 repeatedElements().ifPresent(found::add);
             }
         } else if (checker instanceof CounterChecker counter) {
             (has(Op::isFinal) ? missingFinalRead("add") : unmarkedReads(counter)).ifPresent(found::add);
         } else if (checker instanceof KafkaChecker) {
             missingFinalPoll().ifPresent(found::add);
-        } else if (checker instanceof ListAppendChecker lists && !lists.isStrict()
-                || checker instanceof RwRegisterChecker registers && !registers.isStrict()) {
-            HistoryWarnings.onMismatchedAnswers(history)
-                    .ifPresent(cause -> found.add(new Sentences(cause, "", NEEDS_STRICT)));
-        } else {
+        } else if (!(checker instanceof LinearizableRegisterChecker)) {
             emptyReads().ifPresent(found::add);
         }
         return found;
@@ -91,22 +79,17 @@ public final class UncheckedAnomalies {
                 reads.removeIf(read -> read.type() == type);
             }
         }
-        String allowed =
-                checker instanceof LinearizableRegisterChecker ? NEEDS_STRICT : "The check accepts such reads.";
         return reads.stream()
                 .findFirst()
                 .map(first -> new Sentences(
                         EmptyReads.describe(first) + ". " + Plural.of(reads.size(), "read")
                                 + " found nothing like this",
                         "",
-                        allowed));
+                        "The check accepts such reads."));
     }
 
     /** Whether the checker accepts a history of only this read and an acknowledged write before it. */
     private boolean isAccepted(Op read) {
-        if (checker instanceof LinearizableRegisterChecker) {
-            return true;
-        }
         Object key = Edn.at(read.value(), 0);
         Optional<Op> write = history.clientOps()
                 .filter(op -> op.type() == OpType.OK && !op.f().equals(read.f()))
@@ -157,45 +140,6 @@ public final class UncheckedAnomalies {
                         + (shrinks ? "linearizable." : "counter.")));
     }
 
-    /**
-     * Reports a node that still misses values of a set in its final read. Jepsen calls a value lost only if the very
-     * last read lacks it, so the verdict depends on which node happens to be asked last.
-     */
-    private Optional<Sentences> incompleteReads(String update) {
-        List<Op> reads = history.clientOps()
-                .filter(op -> op.type() == OpType.OK && op.isFinal() && op.value() instanceof Collection<?>)
-                .sorted(Comparator.comparingInt(history::began))
-                .toList();
-        if (reads.isEmpty()) {
-            return Optional.empty();
-        }
-        int firstBegan = history.began(reads.get(0));
-        Set<@Nullable Object> stable = new LinkedHashSet<>();
-        history.clientOps()
-                .filter(op -> op.isOk(update) && op.index() < firstBegan)
-                .forEach(op -> stable.add(op.value()));
-        if (!shown(reads.get(reads.size() - 1)).containsAll(stable)) {
-            // The checker reports lost values, and says which nodes lack them.
-            return Optional.empty();
-        }
-        List<Op> incomplete =
-                reads.stream().filter(read -> !shown(read).containsAll(stable)).toList();
-        return incomplete.stream().findFirst().map(first -> {
-            stable.removeAll(shown(first));
-            String cause = incomplete.size() + " of " + reads.size() + " final reads "
-                    + (incomplete.size() == 1 ? "lacks" : "lack") + " acknowledged values: the one at index "
-                    + first.shownIndex() + " lacks " + (stable.size() == 1 ? "" : stable.size() + " of them, such as ")
-                    + "the value "
-                    + Edn.excerpt(stable.iterator().next(), MAX_SHOWN / 2);
-            String fix = "make sure that each node gets every value";
-            return new Sentences(cause, fix, "Maelstrom calls them lost only if the read that began last lacks them.");
-        });
-    }
-
-    private static Set<@Nullable Object> shown(Op read) {
-        return read.value() instanceof Collection<?> values ? new LinkedHashSet<>(values) : Set.of();
-    }
-
     private Optional<Sentences> repeatedElements() {
         RepeatedElements repeated = RepeatedElements.of(history);
         return repeated.first().map(read -> {
@@ -203,7 +147,7 @@ public final class UncheckedAnomalies {
             String cause = repeated.reads() + (repeated.reads() == 1 ? " read shows" : " reads show")
                     + " a value more than once, the first one at index " + read.shownIndex() + ": "
                     + Edn.excerpt(example.getKey(), MAX_SHOWN) + " up to " + example.getValue() + " times";
-            return new Sentences(cause, "keep values in a set, not in a list", NEEDS_STRICT);
+            return new Sentences(cause, "keep values in a set, not in a list", "The workload allows this.");
         });
     }
 

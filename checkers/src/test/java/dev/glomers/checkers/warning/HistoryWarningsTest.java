@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.checkers.Checker;
 import dev.glomers.checkers.CounterChecker;
 import dev.glomers.checkers.SetFullChecker;
-import dev.glomers.checkers.elle.RwRegisterChecker;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.HistoryFile;
 import dev.glomers.checkers.kafka.KafkaChecker;
@@ -72,23 +71,6 @@ class HistoryWarningsTest {
     void ofASetTheReadsAfterTheLastAddAreTheFinalOnes() {
         assertEquals("", unchecked(SET, ADD + READ.formatted("", "ok", "[1]")));
         assertEquals(NO_READ, unchecked(SET, READ.formatted("", "ok", "[]") + ADD));
-    }
-
-    @Test
-    void aNodeThatMissesValuesInTheEndIsReportedThoughAnotherOneWasAskedLast() {
-        String full = READ.formatted(", :final? true", "ok", "[1 2]");
-        String partial = READ.formatted(", :final? true", "ok", "[2]");
-        assertEquals(
-                "1 of 2 final reads lacks acknowledged values: the one at index 5 lacks the value 1. Fix: make sure that"
-                        + " each node gets every value. Maelstrom calls them lost only if the read that began last lacks them.",
-                unchecked(SET, ADD + ADD.replace("1", "2") + partial + full));
-        assertEquals(
-                "", unchecked(SET, ADD + ADD.replace("1", "2") + full + partial), "the checker reports a lost value");
-        assertEquals("", unchecked(SET, ADD + ADD.replace("1", "2") + full + full));
-        assertEquals(
-                "",
-                unchecked(SET, ADD + ADD.replace("1", "2") + partial.replace("[2]", "[]") + partial),
-                "counts without the lost value would contradict the checker");
     }
 
     @Test
@@ -206,13 +188,13 @@ class HistoryWarningsTest {
     void answersThatDoNotMatchAreCountedAndTheFirstIsShown() {
         assertEquals(
                 "1 reply does not match the request, the first one at index 1: the request was [[:r 1 nil] [:w 1 2]],"
-                        + " and the response was [[:r 1 nil]]. Without --strict this is allowed.",
-                unchecked(RwRegisterChecker.of(List.of("serializable")), """
+                        + " and the response was [[:r 1 nil]].",
+                HistoryWarnings.onMismatchedAnswers(history("""
                         {:type :invoke, :process 0, :f :txn, :value [[:r 1 nil] [:w 1 2]]}
                         {:type :ok, :process 0, :f :txn, :value [[:r 1 nil]]}
                         {:type :invoke, :process 0, :f :txn, :value [[:r 1 nil]]}
                         {:type :ok, :process 0, :f :txn, :value [[:r 1 2]]}
-                        """));
+                        """)).orElseThrow());
     }
 
     @Test
@@ -224,7 +206,6 @@ class HistoryWarningsTest {
                 {:type :ok, :process 1, :f :read, :value [0 nil]}
                 """;
         Checker ofMaelstrom = LinearizableRegisterChecker.withDefaults();
-        assertTrue(unchecked(ofMaelstrom, ops).endsWith("Without --strict this is allowed."));
         assertEquals("", unchecked(ofMaelstrom.strict(), ops));
         assertEquals("", unchecked(Linearizability.of(Models.register()).independent(), ops));
         assertTrue(unchecked(Linearizability.of(Models.casRegister()).independent(), ops)
@@ -234,7 +215,6 @@ class HistoryWarningsTest {
     @Test
     void whatAStrictCheckerRejectsIsNotCalledAllowed() {
         String ops = ADD + READ.formatted("", "ok", "[1 1]");
-        assertTrue(unchecked(SET, ops).endsWith("Without --strict this is allowed."));
         assertEquals("", unchecked(SET.strict(), ops));
     }
 

@@ -248,9 +248,12 @@ final class HuntChecklistIT {
     }
 
     @Test
-    void aStoreThatComesBackOnlyForReadsDoesNotPassButASlowOneDoes() throws IOException {
+    void aStoreThatComesBackOnlyForReadsFailsButASlowOnePasses() throws IOException {
         journal("only", "add");
-        assertItem(Status.NOT_TESTED, hunt(4, "--seeds 2"), Kind.REQUEST, "add");
+        assertEquals(
+                List.of("no-recovery (after kill)"),
+                hunt(1, "--seeds 2").news().get(0).names(),
+                screen);
         journal("only", "add, slow");
         assertItem(Status.PASSED, hunt(0, "--seeds 2"), Kind.REQUEST, "add");
     }

@@ -12,9 +12,12 @@ import java.util.List;
  * @param strict whether to report errors that Jepsen's checkers miss
  */
 public record CheckOptions(Availability availability, List<String> consistencyModels, boolean strict) {
-    /** The defaults of a test: any availability is enough, and transactions must be strictly serializable. */
+    /**
+     * The defaults of a test: any availability is enough, transactions must be strictly serializable, and the strict checks
+     * apply.
+     */
     public static final CheckOptions DEFAULT =
-            new CheckOptions(new Availability.Any(), ConsistencyModels.DEFAULT, false);
+            new CheckOptions(new Availability.Any(), ConsistencyModels.DEFAULT, true);
 
     /** @throws IllegalArgumentException if a model has an unknown name; the message lists all names */
     public CheckOptions {
@@ -29,7 +32,12 @@ public record CheckOptions(Availability availability, List<String> consistencyMo
         return new CheckOptions(availability, List.of(wanted), strict);
     }
 
-    /** The same options with checkers that report more errors than Jepsen's. */
+    /** The same options with the verdicts of Jepsen's checkers, also where those overlook an error. */
+    public CheckOptions withoutStrictChecks() {
+        return new CheckOptions(availability, consistencyModels, false);
+    }
+
+    /** The same options with checkers that report more errors than Jepsen's. This is the default. */
     public CheckOptions withStrictChecks() {
         return new CheckOptions(availability, consistencyModels, true);
     }

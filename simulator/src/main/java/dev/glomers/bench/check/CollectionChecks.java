@@ -1,5 +1,6 @@
 package dev.glomers.bench.check;
 
+import java.util.function.UnaryOperator;
 import static dev.glomers.checkers.workload.Requirements.acknowledged;
 import static dev.glomers.checkers.workload.Requirements.changedFrom;
 import static dev.glomers.checkers.workload.Requirements.finalOpIfSent;
@@ -15,7 +16,6 @@ import dev.glomers.checkers.CheckerWrapper;
 import dev.glomers.checkers.SetChecker;
 import dev.glomers.checkers.SetFullChecker;
 import dev.glomers.checkers.SetWithRemovalChecker;
-import dev.glomers.checkers.workload.EachFinalRead;
 import dev.glomers.checkers.workload.FailureSentences;
 import dev.glomers.checkers.workload.Guarantee;
 import dev.glomers.checkers.workload.LastReadsChecker;
@@ -32,13 +32,13 @@ final class CollectionChecks {
             .inWorkloads(use -> set(use.separate(new LastReadsChecker()), "add"))
             .about(DataType.SET);
 
-    static final CheckDefinition SET_FULL = CheckDefinition.claiming("each element is in all reads from some time on")
-            .judging("read")
-            .using("add", "broadcast")
-            .checkedBy(settings -> CheckerWrapper.choosing(
-                    history -> settings.strictly(SetFullChecker.of(history.has("broadcast") ? "broadcast" : "add"))))
-            .inWorkloads(use ->
-                    set(use.separate(EachFinalRead.of(FailureSentences.setFull(use.checker()))), "add", "broadcast"))
+    static final CheckDefinition SET_FULL = setFull(UnaryOperator.identity())
+            // In a user's workload, each final read counts even without the strict checks.
+            .inWorkloads(use -> set(
+                    use.separate(FailureSentences.setFull(
+                            setFull(SetFullChecker::withEachFinalRead).judge(use.settings()))),
+                    "add",
+                    "broadcast"))
             .about(DataType.SET);
 
     static final CheckDefinition SET_WITH_REMOVAL = CheckDefinition.claiming(
@@ -73,6 +73,14 @@ final class CollectionChecks {
             .about(DataType.LIST);
 
     private CollectionChecks() {}
+
+    private static CheckDefinition setFull(UnaryOperator<SetFullChecker> variant) {
+        return CheckDefinition.claiming("each element is in all reads from some time on")
+                .judging("read")
+                .using("add", "broadcast")
+                .checkedBy(settings -> CheckerWrapper.choosing(history -> settings.strictly(
+                        variant.apply(SetFullChecker.of(history.has("broadcast") ? "broadcast" : "add")))));
+    }
 
     /** What each check needs whose reads return all elements. */
     static Guarantee lists(Guarantee collection, String... writes) {

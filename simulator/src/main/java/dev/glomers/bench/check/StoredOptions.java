@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param workload one of {@link Checkers#workloads}, or what the flag {@code -w} takes for another one
  * @param availability as in {@code --availability}: {@code total}, {@code 0.9}
  * @param consistencyModels Elle's names; at least one
+ * @param strict whether the strict checks apply. Only a store of the simulator can say that they do not
  * @param nodes the ids of the nodes, in order; empty if unknown
  * @param clientNodes the nodes to which clients send requests; fewer than all if some roles serve no clients
  * @param concurrency the number of clients; 0 if unknown
@@ -29,6 +30,7 @@ public record StoredOptions(
         String workload,
         Optional<String> availability,
         List<String> consistencyModels,
+        boolean strict,
         List<String> nodes,
         List<String> clientNodes,
         int concurrency) {
@@ -56,6 +58,7 @@ public record StoredOptions(
                 Optional.of(name(Edn.at(test.entries(), "availability")))
                         .filter(text -> Availability.parse(text).isPresent()),
                 areKnown ? models : ConsistencyModels.DEFAULT,
+                !Boolean.FALSE.equals(Edn.at(test.entries(), "strict")),
                 list(test, "nodes", String::valueOf),
                 clientNodes(test),
                 Edn.at(test.entries(), "concurrency") instanceof Long count ? count.intValue() : 0));
@@ -80,6 +83,6 @@ public record StoredOptions(
 
     public CheckOptions options() {
         return new CheckOptions(
-                availability.flatMap(Availability::parse).orElse(new Availability.Any()), consistencyModels, false);
+                availability.flatMap(Availability::parse).orElse(new Availability.Any()), consistencyModels, strict);
     }
 }

@@ -1,5 +1,6 @@
 package dev.glomers.bench.input;
 
+import dev.glomers.bench.plan.StrictFlags;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.program.Launchers;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ public final class BenchHints {
     /** The command that reproduces a test in the current directory. Empty if flags can't express the plan. */
     public static Optional<String> test(TestPlan plan) {
         return PlanFlags.forCommand(plan, Path.of("").toAbsolutePath())
+                .map(StrictFlags::forBench)
                 .map(words -> Launchers.shell(List.of(Launchers.BENCH)) + " test " + Launchers.shell(words));
     }
 

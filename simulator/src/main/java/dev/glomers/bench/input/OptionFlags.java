@@ -34,7 +34,17 @@ public final class OptionFlags {
                 flag.type(option.isSwitch() ? Boolean.class : String.class).arity(option.isSwitch() ? "0" : "1");
             }
             command.addOption(flag.build());
+            option.negatedFlag().ifPresent(name -> command.addOption(negation(name, option)));
         }
+    }
+
+    private static OptionSpec negation(String name, TestOption option) {
+        return OptionSpec.builder(name)
+                .description("Turn the option " + option.label() + " off.")
+                .type(Boolean.class)
+                .arity("0")
+                .initialValue(null)
+                .build();
     }
 
     /** A parser of the bench, with these options and the flags that the command's annotations define. */
@@ -53,7 +63,13 @@ public final class OptionFlags {
         for (TestOption option : TestOption.values()) {
             OptionSpec flag = command.findOption("--" + option.label());
             Object value = flag == null ? null : flag.getValue();
-            if (value instanceof List<?> names) {
+            Object negation = option.negatedFlag()
+                    .map(command::findOption)
+                    .map(OptionSpec::getValue)
+                    .orElse(null);
+            if (negation != null) {
+                values.put(option, "false");
+            } else if (value instanceof List<?> names) {
                 values.put(option, names.stream().map(String::valueOf).collect(Collectors.joining(",")));
             } else if (value != null) {
                 values.put(option, value.toString());

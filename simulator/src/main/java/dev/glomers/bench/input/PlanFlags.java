@@ -241,13 +241,12 @@ public final class PlanFlags {
         }
     }
 
-    /** Adds nothing for a switch that is off, and for an option without a value. */
+    /** Adds nothing for a switch at its default, and for an option without a value. */
     private static void addOption(List<String> words, TestOption option, String value) {
-        if (option.isSwitch() ? value.equals("true") : !value.isEmpty()) {
-            words.add("--" + option.label());
-            if (!option.isSwitch()) {
-                words.add(value);
-            }
+        if (!option.isSwitch() && !value.isEmpty()) {
+            Collections.addAll(words, "--" + option.label(), value);
+        } else if (option.isSwitch() && !value.equals(option.defaultValue())) {
+            words.add(option.negatedFlag().orElse("--" + option.label()));
         }
     }
 

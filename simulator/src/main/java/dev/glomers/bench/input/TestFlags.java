@@ -178,15 +178,24 @@ public final class TestFlags {
     }
 
     /**
-     * Creates the test, and checks that it can run on this machine.
+     * Creates a test for the command {@code bench}, and checks that it can run on this machine. That command stands in for
+     * Maelstrom, so only a flag or a saved test turns the strict checks on.
      *
      * @param directory where relative paths start
      * @throws InvalidTestException if the flags are wrong or incomplete
      */
     public PreparedTest test(Path directory, TestDraft.SeedChoice seedChoice) {
-        PreparedTest test =
-                read(directory, new TestDraft().defaultSeed(seedChoice)).onThisMachine();
+        TestDraft defaults = new TestDraft().defaultSeed(seedChoice);
+        if (!isSaved(directory) && !draft(directory).has(TestOption.STRICT)) {
+            defaults.values(Map.of(TestOption.STRICT, "false"));
+        }
+        PreparedTest test = read(directory, defaults).onThisMachine();
         return scenarioOut == null ? test : test.withScenarioOut(directory.resolve(scenarioOut));
+    }
+
+    /** Whether a plan or a scenario has the settings of the test. */
+    private boolean isSaved(Path directory) {
+        return plan != null || scenario(directory).filter(file -> !file.flags().isEmpty() || file.plan().isPresent()).isPresent();
     }
 
     /** The overrides replace these flags, which in turn replace the settings of a store or a scenario. */

@@ -1,6 +1,10 @@
 package dev.glomers.bench.jepsen;
 
 import dev.glomers.bench.check.Cutoff;
+import dev.glomers.bench.check.CheckOptions;
+import dev.glomers.checkers.Checks;
+import dev.glomers.checkers.ResultMap;
+import dev.glomers.bench.result.StrictFailure;
 import dev.glomers.bench.check.MemoryErrors;
 import dev.glomers.bench.check.StoredHistory;
 import dev.glomers.bench.explain.VerdictText;
@@ -31,8 +35,8 @@ public record Recheck(Path store, Verdict verdict) {
         Optional<Cutoff> cutoff = stored.asked()
                 .flatMap(options -> StoredCutoff.of(StoredHistory.fileOf(store), stored.history(), options.workload()));
         Optional<Verdict> verdict = cutoff.isPresent()
-                ? verdict(stored.closed()).map(asIfWhole -> cutoff.get().limit(asIfWhole, stored.history()))
-                : verdict(stored);
+                ? verdict(stored.closed(), true).map(asIfWhole -> cutoff.get().limit(asIfWhole, stored.history()))
+                : verdict(stored, true);
         return verdict.map(found -> new Recheck(store, found));
     }
 
@@ -65,28 +69,56 @@ public record Recheck(Path store, Verdict verdict) {
         }
     }
 
+    /** Jepsen's results, or ours for the workload if the strict checks reject a history that Jepsen's checker does not. */
+    static EdnMap strictly(EdnMap results, Path store, History history) {
+        Optional<Boolean> theirs = results.map(Checks.WORKLOAD).valid();
+        Optional<Verdict> ours = theirs.orElse(true) ? verdictIfPossible(store, history, true) : Optional.empty();
+        // Only what the strict checks add may decide. Any other difference between the checkers is a second opinion.
+        if (ours.filter(Recheck::rejectsWorkload).isEmpty()
+                || verdictIfPossible(store, history, false)
+                        .filter(Recheck::rejectsWorkload)
+                        .isPresent()) {
+            return results;
+        }
+        Verdict strict = theirs.isPresent() ? StrictFailure.marked(ours.get()) : ours.get();
+        Map<Object, @Nullable Object> all = new LinkedHashMap<>(results.entries());
+        all.put(Keyword.of(Checks.WORKLOAD), ResultMap.get(strict.results(), Checks.WORKLOAD));
+        all.put(Keyword.of("valid?"), false);
+        return EdnMap.of(all);
+    }
+
     /**
      * Jepsen's results, with those of our checkers if both agree on the workload: ours name the mistake in a sentence.
      */
-    static EdnMap inOurWords(EdnMap results, Path store, History history) {
+    static EdnMap inOurWords(EdnMap results, Path store, History history, boolean isStrict) {
+        Optional<Verdict> ours = verdictIfPossible(store, history, isStrict);
+        Map<Object, @Nullable Object> all = new LinkedHashMap<>(results.entries());
+        ours.ifPresent(verdict -> all.putAll(verdict.results()));
+        all.remove(Keyword.of("error"));
+        Optional<Boolean> valid = EdnMap.of(all).map("workload").valid();
+        return ours.isPresent() && valid.equals(results.map("workload").valid()) ? EdnMap.of(all) : results;
+    }
+
+    private static boolean rejectsWorkload(Verdict verdict) {
+        return ResultMap.isInvalid(ResultMap.map(verdict.results(), Checks.WORKLOAD));
+    }
+
+    private static Optional<Verdict> verdictIfPossible(Path store, History history, boolean isStrict) {
         try {
             StoredHistory stored = StoredHistory.of(store, history);
-            Optional<Verdict> ours = MemoryErrors.orElse(() -> verdict(stored), Optional.empty());
-            Map<Object, @Nullable Object> all = new LinkedHashMap<>(results.entries());
-            ours.ifPresent(verdict -> all.putAll(verdict.results()));
-            all.remove(Keyword.of("error"));
-            Optional<Boolean> valid = EdnMap.of(all).map("workload").valid();
-            return ours.isPresent() && valid.equals(results.map("workload").valid()) ? EdnMap.of(all) : results;
+            return MemoryErrors.orElse(() -> verdict(stored, isStrict), Optional.empty());
         } catch (IOException | RuntimeException e) {
-            // Jepsen's results explain less, but enough.
-            return results;
+            // Jepsen's results remain.
+            return Optional.empty();
         }
     }
 
     /** Empty if the store does not have the test's options. */
-    private static Optional<Verdict> verdict(StoredHistory stored) {
-        return stored.asked()
-                .map(storedOptions -> WorkloadLoader.checker(storedOptions.workload(), storedOptions.options())
-                        .check(stored.forWorkload(storedOptions.workload()).history()));
+    private static Optional<Verdict> verdict(StoredHistory stored, boolean isStrict) {
+        return stored.asked().map(test -> {
+            CheckOptions options = isStrict ? test.options() : test.options().withoutStrictChecks();
+            return WorkloadLoader.checker(test.workload(), options)
+                    .check(stored.forWorkload(test.workload()).history());
+        });
     }
 }

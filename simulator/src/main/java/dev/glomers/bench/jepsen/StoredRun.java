@@ -166,20 +166,29 @@ public final class StoredRun {
         Validity stated = results.valid()
                 .map(valid -> valid ? Validity.VALID : Validity.INVALID)
                 .orElse(Validity.UNKNOWN);
-        return new Checked(stated, result(results, file.resolveSibling("")));
+        Path directory = file.resolveSibling("");
+        EdnMap judged = isJudgedStrictly(results) ? Recheck.strictly(results, directory, history.orElseThrow()) : results;
+        return new Checked(stated, result(judged, directory, !judged.equals(results)));
     }
 
     private static Explanation explanation(Explanation.Kind kind, Warning warning) {
         return new Explanation(kind, warning.node(), warning.text(), "", List.of());
     }
 
-    private TestResult result(EdnMap results, Path directory) {
+    /** The simulator has applied the strict checks itself, if its test had them. */
+    private boolean isJudgedStrictly(EdnMap results) {
+        return context.isStrict() && !isOfBench(results) && history.isPresent();
+    }
+
+    /** @param isInOurWords whether the results of the workload come from our checker */
+    private TestResult result(EdnMap results, Path directory, boolean isInOurWords) {
         History ops = history.orElse(new History(List.of()));
-        TestEvidence evidence = StoredEvidence.of(
+        TestEvidence stored = StoredEvidence.of(
                 results,
                 scene.orElseGet(() -> TestLogs.scene(ops, store)),
                 analysis.mutedNodes(),
                 analysis.nodesWithBadLines());
+        TestEvidence evidence = isJudgedStrictly(results) ? stored.withStoppedNodes(scene.orElseThrow()) : stored;
         List<Warning> warnings = warnings(results, evidence);
         List<Explanation> observed = new ArrayList<>();
         warnings.stream()
@@ -204,9 +213,9 @@ public final class StoredRun {
                 checked = MissingTools.withoutErrors(results);
             }
             if (history.isPresent()) {
-                checked = isOfBench(results)
+                checked = isOfBench(results) || isInOurWords
                         ? checked
-                        : Recheck.inOurWords(EdnMap.of(checked), directory, ops).entries();
+                        : Recheck.inOurWords(EdnMap.of(checked), directory, ops, context.isStrict()).entries();
                 observed.addAll(causeAndStory(directory, checked, evidence));
             }
         }

@@ -16,15 +16,22 @@ import java.util.function.Function;
  * @param conditions the load of the machine during the test, if it was measured
  * @param missedFaults finds the requested faults that were not tested
  * @param hasLimits whether the cell has limits, so that it matters what the test spent its messages and time on
+ * @param isStrict whether the strict checks also judge the history of a test that Maelstrom ran
  */
 public record TestContext(
         Optional<Path> executable,
         boolean isOurs,
         Optional<MachineLoad> conditions,
         Function<FaultEffects, List<TestedFaults.Missed>> missedFaults,
-        boolean hasLimits) {
+        boolean hasLimits,
+        boolean isStrict) {
+    /** For reading a store again, which then keeps the verdict that it has. */
     public static final TestContext NONE =
-            new TestContext(Optional.empty(), false, Optional.empty(), effects -> List.of(), false);
+            new TestContext(Optional.empty(), false, Optional.empty(), effects -> List.of(), false, false);
+
+    /** For the first verdict on a test that ran elsewhere. */
+    public static final TestContext IMPORTED =
+            new TestContext(Optional.empty(), false, Optional.empty(), effects -> List.of(), false, true);
 
     /** Why the machine was busy: {@code other programs used 2.3 of 4 cores}; empty if it was not. */
     Optional<String> disturbance() {

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -117,7 +116,14 @@ record NodeNemesis(Fault fault, NodeFault definition, FaultContext test, Targets
                 events.addAll(ofNode);
             }
         }
-        return annotated(results, events, amended.equals(drawn) ? Optional.empty() : Optional.of(amended));
+        Map<Keyword, @Nullable Object> entries = new LinkedHashMap<>();
+        if (!amended.equals(drawn)) {
+            entries.put(FaultParameters.AMENDED, amended.values());
+        }
+        if (fault == Fault.POWER_FAILURE) {
+            PowerFailure.sparedFile(test).ifPresent(file -> entries.put(PowerFailure.SPARED_FILE, file));
+        }
+        return annotated(results, events, entries);
     }
 
     /** Ends the fault on all its nodes at the same time, and waits for the last one, since nodes need time to start. */
@@ -150,7 +156,7 @@ record NodeNemesis(Fault fault, NodeFault definition, FaultContext test, Targets
         List<DiskEvent> events = results.keySet().stream()
                 .flatMap(id -> takeDiskEvents(id, false).stream())
                 .toList();
-        return annotated(results, events, Optional.empty());
+        return annotated(results, events, Map.of());
     }
 
     private List<DiskEvent> takeDiskEvents(String id, boolean isSpared) {
@@ -158,12 +164,12 @@ record NodeNemesis(Fault fault, NodeFault definition, FaultContext test, Targets
     }
 
     private static Object annotated(
-            Map<String, Keyword> results, List<DiskEvent> events, Optional<FaultParameters> amended) {
+            Map<String, Keyword> results, List<DiskEvent> events, Map<Keyword, @Nullable Object> more) {
         Map<Keyword, @Nullable Object> entries = new LinkedHashMap<>();
         if (!events.isEmpty()) {
             entries.put(DiskEvent.KEY, events.stream().map(DiskEvent::toEdn).toList());
         }
-        amended.ifPresent(parameters -> entries.put(FaultParameters.AMENDED, parameters.values()));
+        entries.putAll(more);
         return entries.isEmpty() ? results : new Faults.Annotated(results, entries);
     }
 }

@@ -23,6 +23,9 @@ public final class PowerFailure implements NodeFault {
     /** The files that lose all their unsynced data, and so are not torn. */
     public static final Parameter LOSE = Parameter.names("lose", "CURRENT,wal/*.log");
 
+    /** In a completion, a file that shows that the nodes keep all their data where a power failure loses nothing. */
+    static final Keyword SPARED_FILE = Keyword.of("spared-file");
+
     /** A commit can take several syncs, and the first one after a random instant is usually the first of a commit. */
     private static final List<Long> SYNC_NUMBERS = List.of(1L, 1L, 1L, 2L, 2L, 3L, 4L, 5L);
 
@@ -91,6 +94,16 @@ public final class PowerFailure implements NodeFault {
                 parameters.names(KEEP),
                 parameters.names(LOSE));
         return strike(test.node(id), loss);
+    }
+
+    /** A file outside the storage directories, if those of all nodes have stayed empty. Otherwise it may only be a log. */
+    static Optional<String> sparedFile(FaultContext test) {
+        List<NodeDisk> disks = test.victims().all().stream()
+                .flatMap(id -> test.node(id).disk().stream())
+                .toList();
+        return disks.stream().anyMatch(NodeDisk::hasHeldFiles)
+                ? Optional.empty()
+                : disks.stream().flatMap(disk -> disk.fileElsewhere().stream()).findFirst();
     }
 
     /** Cuts the power of one node, and returns the result for the history. */

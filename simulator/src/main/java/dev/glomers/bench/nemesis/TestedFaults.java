@@ -73,9 +73,20 @@ public final class TestedFaults {
         if (fault == Fault.KILL && work != null) {
             return countKills((kill, node) -> work.precedes(kill, node) && work.followsRestart(kill, node, ops));
         }
+        if (sparedFile(fault).isPresent()) {
+            return 0;
+        }
         // A single node has links with its clients, but no peers.
         boolean isPossible = nodes > 1 || fault.reach() == FaultReach.NODES || fault.reach() == FaultReach.LINKS;
         return isPossible && !hadNoChance(fault) ? effects.times(fault) : 0;
+    }
+
+    /** The file in which the nodes kept their data out of the reach of the last power failure, and so of all before it. */
+    private Optional<Object> sparedFile(Fault fault) {
+        return ops.stream()
+                .filter(op -> fault == Fault.POWER_FAILURE && FaultHits.count(fault, op) > 0)
+                .reduce((earlier, later) -> later)
+                .map(last -> last.extra().get(PowerFailure.SPARED_FILE));
     }
 
     /** Nodes that exchange no messages are immune to the faults of the network, so such a fault need not meet any. */
@@ -116,6 +127,13 @@ public final class TestedFaults {
         if (fault == Fault.KILL && work != null && countKills((kill, node) -> true) > 0) {
             VictimWork victims = work;
             return explainSilentVictim(victims).orElseGet(() -> explainIdleKills(victims));
+        }
+        Optional<Object> spared = sparedFile(fault);
+        if (spared.isPresent()) {
+            Sentences why = new Sentences(
+                    " had no effect: the nodes wrote only outside their storage directories, as to " + spared.get(),
+                    "keep the data in the directory that GLOMERS_STORAGE names, or in a volume that only one node mounts");
+            return missed(fault, why, false);
         }
         if (hadNoChance(fault)) {
             return explainNoChance(fault);

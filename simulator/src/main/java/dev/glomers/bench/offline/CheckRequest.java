@@ -124,6 +124,6 @@ public record CheckRequest(
                         .orElse(defaults.availability()),
                 List.of(common.getOrDefault(TestOption.CONSISTENCY_MODELS, models)
                         .split(",", -1)),
-                defaults.strict() || !lacks(TestOption.STRICT));
+                lacks(TestOption.STRICT) ? defaults.strict() : Boolean.parseBoolean(common.get(TestOption.STRICT)));
     }
 }

@@ -142,7 +142,8 @@ public record OptionNeeds(TestPlan plan, List<Fault> faults, boolean isScripted)
             case CONSISTENCY_MODELS ->
                 new Need(
                         isOneOf(TRANSACTIONS) || isOwnWith(CHECKS_TRANSACTIONS), "a workload that checks transactions");
-            case STRICT -> new Need(!isOneOf(List.of("echo", "unique-ids")), "a workload with a stricter checker");
+            case STRICT -> NOTHING;
+            case POLL_FROM_COMMITTED -> new Need(isOneOf(List.of("kafka")), "the workload kafka");
         };
     }
 

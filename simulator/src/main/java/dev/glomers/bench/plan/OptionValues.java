@@ -65,6 +65,7 @@ record OptionValues(Map<TestOption, String> texts) {
         Checking checking = new Checking(
                 TestOption.names(text(TestOption.CONSISTENCY_MODELS)),
                 isOn(TestOption.STRICT),
+                isOn(TestOption.POLL_FROM_COMMITTED),
                 Availability.parse(text(TestOption.AVAILABILITY)).orElse(new Availability.Any()));
         Logging logging =
                 new Logging(isOn(TestOption.LOG_STDERR), isOn(TestOption.LOG_NET_SEND), isOn(TestOption.LOG_NET_RECV));
@@ -195,6 +196,7 @@ record OptionValues(Map<TestOption, String> texts) {
             case MAX_WRITES_PER_KEY -> String.valueOf(load.keys().maxWritesPerKey());
             case CONSISTENCY_MODELS -> String.join(",", checking.consistencyModels());
             case STRICT -> String.valueOf(checking.strict());
+            case POLL_FROM_COMMITTED -> String.valueOf(checking.pollsFromCommitted());
             case AVAILABILITY -> textOf(checking.availability());
             case LOG_STDERR -> String.valueOf(logging.stderr());
             case LOG_NET_SEND -> String.valueOf(logging.sentMessages());

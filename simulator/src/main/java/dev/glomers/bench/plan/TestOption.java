@@ -89,7 +89,8 @@ public enum TestOption {
     CONSISTENCY_MODELS(
             someOf(ConsistencyModels.checked(), "", ConsistencyModels::hint),
             String.join(",", ConsistencyModels.DEFAULT)),
-    STRICT(SWITCH, "false"),
+    STRICT(SWITCH, "true"),
+    POLL_FROM_COMMITTED(SWITCH, "false"),
     AVAILABILITY(FRACTION, ""),
     LOG_STDERR(SWITCH, "false"),
     LOG_NET_SEND(SWITCH, "false"),
@@ -129,6 +130,11 @@ public enum TestOption {
     /** Whether the option is either on or off, and has no value on the command line. */
     public boolean isSwitch() {
         return domain() instanceof OptionDomain.Switch;
+    }
+
+    /** The flag that turns off a switch which is on by default. Empty for other options. */
+    public Optional<String> negatedFlag() {
+        return isSwitch() && Boolean.parseBoolean(defaultValue) ? Optional.of("--no-" + label) : Optional.empty();
     }
 
     public boolean isList() {
@@ -222,6 +228,8 @@ public enum TestOption {
                     MAX_TXN_LENGTH,
                     MAX_WRITES_PER_KEY,
                     CONSISTENCY_MODELS,
+                    // Glomers applies the strict checks to the history that Maelstrom has left.
+                    STRICT,
                     AVAILABILITY,
                     LOG_STDERR,
                     LOG_NET_SEND,

@@ -393,6 +393,7 @@ public record TestPlan(
                 settings.load().keys(),
                 consistencyModels(),
                 strict(),
+                settings.checking().pollsFromCommitted(),
                 workloadSeed);
     }
 }

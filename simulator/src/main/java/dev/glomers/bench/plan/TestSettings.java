@@ -55,8 +55,10 @@ public record TestSettings(Load load, Environment environment, Checking checking
      *
      * @param consistencyModels for transactions, by Elle's names
      * @param strict whether checkers also look for anomalies that Maelstrom's checkers miss
+     * @param pollsFromCommitted whether the clients of kafka rely on the committed offsets, which puts those to the test
      */
-    public record Checking(List<String> consistencyModels, boolean strict, Availability availability) {
+    public record Checking(
+            List<String> consistencyModels, boolean strict, boolean pollsFromCommitted, Availability availability) {
         public Checking {
             consistencyModels = List.copyOf(consistencyModels);
         }

@@ -16,6 +16,8 @@ public record EvidenceGap(Kind kind, String sentence) {
         SILENT_NODES,
         /** The workload has final reads, and none succeeded. */
         NO_FINAL_READ,
+        /** Some nodes stopped serving for good or gave no final read, and no fault explains that. */
+        STOPPED_NODES,
         /** The system, or one of its nodes, still served no request long after all faults had ended. */
         NO_RECOVERY,
         /** Some nodes were muted for a line that is not a valid message. */

@@ -66,7 +66,7 @@ public final class FinalReads {
         return Optional.of(new EvidenceGap(EvidenceGap.Kind.NO_FINAL_READ, sentence));
     }
 
-    private static List<Op> invocations(Scene scene) {
+    static List<Op> invocations(Scene scene) {
         List<Op> all = scene.history()
                 .clientOps()
                 .filter(op -> op.type() == OpType.INVOKE)

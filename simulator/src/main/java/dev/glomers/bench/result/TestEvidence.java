@@ -76,6 +76,13 @@ public record TestEvidence(List<EvidenceGap> gaps, List<String> muted, boolean a
                         .allMatch(part -> Boolean.TRUE.equals(Edn.at(results, part, "valid?")));
     }
 
+    /** Adds the gap of the {@link StoppedNodes}, unless another gap or a muted node already explains their silence. */
+    public TestEvidence withStoppedNodes(Scene scene) {
+        return gaps.isEmpty() && muted.isEmpty()
+                ? new StoppedNodes(scene).gap().map(this::with).orElse(this)
+                : this;
+    }
+
     /** Adds a gap, which replaces any other of its kind. */
     public TestEvidence with(EvidenceGap gap) {
         Stream<EvidenceGap> others = gaps.stream().filter(other -> other.kind() != gap.kind());

@@ -123,7 +123,13 @@ public record TestResult(
 
     /** Whether those checkers accept the history that Maelstrom has too. The test can fail all the same. */
     public boolean isAcceptedByMaelstrom() {
-        return Stream.of(Checks.WORKLOAD, Checks.STATS, Checks.AVAILABILITY).allMatch(this::isAcceptedBy);
+        return (isAcceptedByWorkload() || failsOnlyStrictChecks())
+                && Stream.of(Checks.STATS, Checks.AVAILABILITY).allMatch(this::isAcceptedBy);
+    }
+
+    /** Whether the workload's checker rejects the history, and would accept it without the strict checks. */
+    public boolean failsOnlyStrictChecks() {
+        return verdict.filter(known -> StrictFailure.isIn(known.results())).isPresent();
     }
 
     private boolean isAcceptedByWorkload() {
@@ -181,7 +187,7 @@ public record TestResult(
             case ABSENT_NODES, SILENT_NODES -> false;
             case MUTED_NODES -> true;
             // A node is also muted for a late response.
-            case NO_RECOVERY -> evidence.muted().isEmpty();
+            case STOPPED_NODES, NO_RECOVERY -> evidence.muted().isEmpty();
             case NO_FINAL_READ ->
                 evidence.muted().isEmpty()
                         && scene.filter(TestResult::mayBeSlow).isEmpty();
@@ -201,7 +207,7 @@ public record TestResult(
                         || !observedIn(Kind.CRASH, Kind.MISSING_EVIDENCE).isEmpty()
                         || !historyOrEmpty().hasEffectiveFaults()
                 ? Optional.empty()
-                : lastingGap().filter(gap -> gap.kind() != EvidenceGap.Kind.MUTED_NODES);
+                : lastingGap().filter(gap -> gap.kind() != EvidenceGap.Kind.MUTED_NODES && gap.kind() != EvidenceGap.Kind.STOPPED_NODES);
     }
 
     /** What the workload has reported about single requests and pairs. */

@@ -1,12 +1,9 @@
 package dev.glomers.bench.session;
 
+import dev.glomers.bench.result.Outages;
 import dev.glomers.bench.nemesis.Fault;
-import dev.glomers.bench.workload.Timeouts;
-import dev.glomers.checkers.edn.Edn;
-import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
-import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.FaultInterval;
 import dev.glomers.checkers.picture.Operation;
 import dev.glomers.checkers.picture.Scene;
@@ -20,7 +17,6 @@ final class DownRequests {
     /** Fewer attempts can all fail by chance. */
     private static final int MIN_ATTEMPTS = 5;
 
-    private static final List<String> OUTAGES = List.of("temporarily-unavailable", "crash", "timeout");
 
     private final History history;
     private final List<Operation> ops;
@@ -30,14 +26,6 @@ final class DownRequests {
         this.history = scene.history();
         this.ops = scene.clientOperations();
         this.faults = scene.faultIntervals();
-    }
-
-    /** Whether this completion shows a system that is out of service, and not one that refuses the request's data. */
-    static boolean isOutage(Op completion) {
-        return completion.type() == OpType.INFO
-                || ServerErrors.isIn(completion)
-                || Timeouts.timedOut(completion)
-                || Edn.at(completion.extra(), "error", 0) instanceof Keyword name && OUTAGES.contains(name.name());
     }
 
     /** The last invocation of each such request. */
@@ -62,7 +50,7 @@ final class DownRequests {
 
     private boolean endInOutage(List<Operation> attempts) {
         int quietAttempts = 0;
-        for (int i = attempts.size() - 1; i >= 0 && isOutage(attempts.get(i).last()); i--) {
+        for (int i = attempts.size() - 1; i >= 0 && Outages.isOutage(attempts.get(i).last()); i--) {
             long sentNanos = attempts.get(i).invocation().timeNanos();
             boolean isQuiet = sentNanos > firstFaultNanos()
                     && faults.stream()
@@ -77,8 +65,8 @@ final class DownRequests {
     private boolean failWithoutFaults(List<Operation> attempts) {
         return attempts.stream()
                 .map(Operation::last)
-                .dropWhile(DownRequests::isOutage)
-                .anyMatch(op -> op.timeNanos() < firstFaultNanos() && isOutage(op));
+                .dropWhile(Outages::isOutage)
+                .anyMatch(op -> op.timeNanos() < firstFaultNanos() && Outages.isOutage(op));
     }
 
     private long firstFaultNanos() {

@@ -154,7 +154,7 @@ final class FinalReadRetries {
                 || !history.nemesisOps().isEmpty() && hasRefusedFinalRead(history);
     }
 
-    private static boolean canDisappear(AnomalyKind kind) {
+    static boolean canDisappear(AnomalyKind kind) {
         return kind.category() == AnomalyKind.Category.CONVERGENCE;
     }
 

@@ -1,5 +1,8 @@
 package dev.glomers.bench.session;
 
+import dev.glomers.checkers.ResultMap;
+import dev.glomers.bench.result.StrictFailure;
+import dev.glomers.bench.workload.WorkloadOptions;
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.explain.LoggedErrors;
 import dev.glomers.bench.explain.SilentNodes;
@@ -58,6 +61,9 @@ import org.jspecify.annotations.Nullable;
  * explanations and warnings.
  */
 final class Findings {
+    /** Some clients wait only this long for a response. */
+    private static final long MIN_EXCUSING_STALL_MILLIS = 1000;
+
     private final TestPlan plan;
     private final SessionSetup setup;
     private final Schedule schedule;
@@ -171,7 +177,10 @@ final class Findings {
         all.addAll(serverErrors.warnings());
         all.addAll(recovery.warnings());
         recovery.outage().ifPresent(gap -> evidence = evidence.with(gap));
-        Verdict verdict = withObservations(serverErrors.addTo(check(history)));
+        if (owesService()) {
+            evidence = evidence.withStoppedNodes(scene());
+        }
+        Verdict verdict = withObservations(serverErrors.addTo(recovery.excuse(withStrictMark(history), history)));
         if (!schedule.isScripted() && !plan.workload().sendsPairs()) {
             UnsentRequests unsent = new UnsentRequests(workload.rule(), history);
             verdict = unsent.addTo(verdict);
@@ -222,6 +231,30 @@ final class Findings {
         return result(Optional.of(evidence.addTo(verdict, plan.workload().isOfMaelstrom())), all, true);
     }
 
+    /** A client program chooses its nodes itself, and pairs have their own check. A long stall is a fault outside the history. */
+    private boolean owesService() {
+        return plan.strict()
+                && plan.workload().clientService().isEmpty()
+                && !plan.workload().sendsPairs()
+                && plan.machine().stallMillis() < MIN_EXCUSING_STALL_MILLIS
+                && workload.tolerance().onServerError() != Tolerance.OnServerError.IGNORE;
+    }
+
+    /** The checkers' verdict, which says if Maelstrom would have accepted the history. */
+    private Verdict withStrictMark(History history) {
+        Verdict verdict = check(history);
+        boolean isRejected = ResultMap.isInvalid(ResultMap.map(verdict.results(), Checks.WORKLOAD));
+        if (!isRejected || !plan.strict() || !plan.workload().isOfMaelstrom() || !setup.wantsAllWarnings) {
+            return verdict;
+        }
+        Checker ofMaelstrom = plan.workload()
+                .create(WorkloadOptions.forChecker(plan.consistencyModels(), false))
+                .checker();
+        return new CrashSafeChecker(ofMaelstrom).check(history).validity() == Validity.VALID
+                ? StrictFailure.marked(verdict)
+                : verdict;
+    }
+
     private Verdict withObservations(Verdict verdict) {
         if (plan.workload().clientProgram().isPresent()
                 && workload.tolerance().onServerError() != Tolerance.OnServerError.IGNORE) {
@@ -235,7 +268,7 @@ final class Findings {
         return plan.workload().sendsPairs()
                 ? TestObservations.requirePassed(
                         TestObservations.addTo(verdict, schedule.observations()), schedule.isScripted())
-                : TestObservations.addTo(verdict, recovery.suspicions());
+                : verdict;
     }
 
     /** A scenario without ops, or with only writes, can show that a crash is gone. It checks no data, though. */

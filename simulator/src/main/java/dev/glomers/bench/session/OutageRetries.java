@@ -1,5 +1,6 @@
 package dev.glomers.bench.session;
 
+import dev.glomers.bench.result.Outages;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.result.EvidenceGap;
 import dev.glomers.bench.result.FinalReads;
@@ -10,7 +11,6 @@ import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
-import dev.glomers.checkers.text.Warning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,6 @@ final class OutageRetries {
     /** The requests that were still not served at the limit. */
     private final List<String> down = new ArrayList<>();
 
-    private boolean isAllDown;
 
     OutageRetries(
             TestPlan plan, Workload workload, Duration limit, boolean isScripted, Function<History, Verdict> checks) {
@@ -62,7 +61,10 @@ final class OutageRetries {
                 down.add(request.f());
             }
         }
-        isAllDown = down.size() == requests.size() && found.areAll();
+        if (down.size() < requests.size() || !found.areAll()) {
+            // While others are served, a request that has never succeeded may be one that the system always refuses.
+            down.removeIf(function -> history.clientOps().noneMatch(op -> op.isOk(function)));
+        }
     }
 
     /** Further requests would change what a built-in workload measures, so only a hunt's faults or a scenario allow them. */
@@ -89,7 +91,7 @@ final class OutageRetries {
                 Op next = test.sendAgain(request, client, client == 0 ? pauseNanos : 0)
                         .completion();
                 // Without a new op, the test has ended because its nodes have crashed.
-                if (next.index() <= last.index() || !DownRequests.isOutage(next)) {
+                if (next.index() <= last.index() || !Outages.isOutage(next)) {
                     return false;
                 }
                 last = next;
@@ -98,27 +100,10 @@ final class OutageRetries {
         return true;
     }
 
-    /** Present if the system serves nothing any more. */
+    /** Present if the system has not served some of its requests again. */
     Optional<EvidenceGap> outage() {
-        return isAllDown
-                ? Optional.of(new EvidenceGap(EvidenceGap.Kind.NO_RECOVERY, describeOutage()))
-                : Optional.empty();
-    }
-
-    /** Present if the system serves only some of its requests. */
-    Optional<Warning> warning() {
-        return isAllDown || down.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Warning(Warning.Kind.REMARK, "", describeOutage()));
-    }
-
-    private String describeOutage() {
-        return "The system did not recover: no %s succeeded within %s after the last fault had ended."
+        String sentence = "The system did not recover: no %s succeeded within %s after the last fault had ended."
                 .formatted(String.join(" or ", down), Seconds.shown(limit.toNanos()));
-    }
-
-    /** The requests that stayed down although others were served. */
-    List<String> failingRequests() {
-        return isAllDown ? List.of() : down;
+        return down.isEmpty() ? Optional.empty() : Optional.of(new EvidenceGap(EvidenceGap.Kind.NO_RECOVERY, sentence));
     }
 }

@@ -78,7 +78,7 @@ final class Overtime {
                 : test.run(Generators.nemesis(Generators.filter(end -> ends.contains(end.f()), healing)));
     }
 
-    List<String> missingEnds(History history) {
+    private List<String> missingEnds(History history) {
         Scenario played = Scenario.of(List.of(), plan.seed(), history, plan.concurrency(), List.of(), List.of());
         return Event.unended(played.events()).keySet().stream().map(Fault::ends).toList();
     }

@@ -1,8 +1,9 @@
 package dev.glomers.bench.session;
 
-import dev.glomers.bench.plan.TestPlan;
+import java.util.function.Predicate;
 import dev.glomers.bench.workload.Tolerance;
 import dev.glomers.bench.workload.Workload;
+import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
@@ -16,28 +17,40 @@ final class ServerErrorRetries {
     /** A single success is not enough, since only one of a server's workers may be broken. */
     private static final int SUCCESSES_IN_A_ROW = 10;
 
+    private static final long SERVICE_UNAVAILABLE = 503;
+
     private final TestPlan plan;
-    private final Workload workload;
+    private final boolean isEachErrorWrong;
     private final long limitNanos;
     private final List<ServerErrors.Lasting> lasting = new ArrayList<>();
 
     ServerErrorRetries(TestPlan plan, Workload workload, long limitNanos) {
         this.plan = plan;
-        this.workload = workload;
+        this.isEachErrorWrong = workload.tolerance().onServerError() == Tolerance.OnServerError.FAIL;
         this.limitNanos = limitNanos;
     }
 
     void run(History history, Overtime test) throws InterruptedException {
-        List<Op> symptoms = symptoms(history);
-        // A restart can fail, and a warning must not change how a test ends.
-        boolean mayHeal = workload.tolerance().onServerError() == Tolerance.OnServerError.FAIL;
-        if (symptoms.isEmpty() || !mayHeal && !test.missingEnds(history).isEmpty()) {
+        List<Op> symptoms = symptoms(history).stream()
+                .filter(symptom -> isEachErrorWrong || !mayBeOfFollower(symptom, history))
+                .toList();
+        if (symptoms.isEmpty()) {
             return;
         }
         long healedNanos = Overtime.lastNanos(test.endFaults(history), op -> !op.isClient());
         for (Op symptom : symptoms) {
             retry(history.invocation(symptom).orElse(symptom), symptom, healedNanos, test);
         }
+    }
+
+    /** Whether the node has never served this request, or says that it is unavailable while another one serves it. */
+    private boolean mayBeOfFollower(Op symptom, History history) {
+        String node = plan.clients().nodeOfProcess(symptom.process());
+        Predicate<Op> isOfNode = op -> plan.clients().nodeOfProcess(op.process()).equals(node);
+        List<Op> successes = history.clientOps().filter(op -> op.isOk(symptom.f())).toList();
+        int lastOwn = successes.stream().filter(isOfNode).mapToInt(Op::index).max().orElse(-1);
+        boolean isReplaced = successes.stream().anyMatch(op -> op.index() > lastOwn);
+        return lastOwn < 0 || isReplaced && ServerErrors.status(symptom) == SERVICE_UNAVAILABLE;
     }
 
     /** The last server error of each request that got one after the last fault, or as its last response. */

@@ -175,7 +175,7 @@ public final class ServerErrors {
     }
 
     private void add(AnomalyKind kind, String text, Op op, List<Signature> signatures) {
-        if (meaning == OnServerError.FAIL) {
+        if (meaning == OnServerError.FAIL || kind.equals(ObservedKinds.NO_RECOVERY)) {
             anomalies.add(Anomaly.of(kind, text, List.of(op))
                     .withKey(key(op))
                     .inPart(Checks.SERVER_ERRORS)
@@ -211,7 +211,7 @@ public final class ServerErrors {
         return op.f() + " " + status(op);
     }
 
-    private static long status(Op op) {
+    static long status(Op op) {
         return ((Number) Objects.requireNonNull(op.extra().get(Cause.ServerError.STATUS))).longValue();
     }
 

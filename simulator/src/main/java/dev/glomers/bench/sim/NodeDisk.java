@@ -1,5 +1,6 @@
 package dev.glomers.bench.sim;
 
+import java.util.Optional;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -30,6 +31,12 @@ public interface NodeDisk {
     record Errors(int writePercent, int syncPercent, boolean skipsLog) {
         public static final Errors NONE = new Errors(0, 0, false);
     }
+
+    /** Whether the storage directory has held a file, now or when the power failed. */
+    boolean hasHeldFiles();
+
+    /** A file that the node has written where the faults of this disk do not reach it. */
+    Optional<String> fileElsewhere();
 
     /** The node's storage directory. */
     Path directory();

@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
  * advances them, and commits what it has seen. A new process has no keys.
  *
  * <p>An assign asks for the committed offsets. Maelstrom 0.2.4 looks for them in the wrong part of the reply, so it
- * always begins at 0. So does this client, unless it is strict and follows Maelstrom's documentation.
+ * always begins at 0. So does this client, unless an option makes it follow Maelstrom's documentation.
  *
  * @see <a
  *     href="https://github.com/jepsen-io/maelstrom/blob/main/src/maelstrom/workload/kafka.clj">maelstrom.workload.kafka</a>

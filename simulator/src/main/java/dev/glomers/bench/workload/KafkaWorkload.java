@@ -46,7 +46,7 @@ final class KafkaWorkload {
                 seed.fork("unseen"),
                 new KafkaOps(seed.fork("assign"), TransactionGenerator.of(seed.fork("transactions"), oneStep)));
         return Workload.of(
-                        () -> new KafkaClient(options.strict()),
+                        () -> new KafkaClient(options.pollsFromCommitted()),
                         Generators.any(seed.fork("any"), List.of(crashes, ops)),
                         new KafkaChecker())
                 .withIdempotent(KafkaOp.ASSIGN)

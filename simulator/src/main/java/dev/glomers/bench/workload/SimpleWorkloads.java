@@ -74,7 +74,7 @@ final class SimpleWorkloads {
         return Workload.of(
                         () -> client,
                         withReads(options.seed(), Generators.counted(i -> Plan.invoke("broadcast", (long) i))),
-                        SetFullChecker.of("broadcast"))
+                        SetFullChecker.ofMaelstrom("broadcast"))
                 .withIdempotent("read")
                 .withFinalGenerator(onEachThread(options.seed(), FINAL_READ));
     }
@@ -89,7 +89,7 @@ final class SimpleWorkloads {
         return Workload.of(
                         () -> client,
                         withReads(options.seed(), Generators.counted(i -> Plan.invoke("add", (long) i))),
-                        SetFullChecker.of("add"))
+                        SetFullChecker.ofMaelstrom("add"))
                 .withoutCatchingErrors()
                 .withFinalGenerator(onEachThread(options.seed(), READ));
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
 public record Tolerance(Optional<Duration> recoveryLimit, OnServerError onServerError) {
     public static final Tolerance DEFAULT = new Tolerance(Optional.empty(), OnServerError.WARN);
 
-    /** What a response with a 5xx status means if no fault explains it. */
+    /** What a response with a 5xx status means if no fault explains it. One that never ends fails the test, unless it is ignored. */
     public enum OnServerError {
         FAIL,
         WARN,

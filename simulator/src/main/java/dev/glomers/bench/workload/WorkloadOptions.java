@@ -13,6 +13,7 @@ import java.util.OptionalInt;
  * @param latencyMs the mean latency between nodes
  * @param consistencyModels for transactions, by Elle's names
  * @param strict whether checkers also look for errors that Maelstrom's miss
+ * @param pollsFromCommitted whether the clients of kafka begin to poll a key at its committed offset
  */
 public record WorkloadOptions(
         List<String> nodes,
@@ -22,10 +23,24 @@ public record WorkloadOptions(
         Keys keys,
         List<String> consistencyModels,
         boolean strict,
+        boolean pollsFromCommitted,
         Seed seed) {
     public WorkloadOptions {
         nodes = List.copyOf(nodes);
         consistencyModels = List.copyOf(consistencyModels);
+    }
+
+    /** Options with which the clients of kafka begin to poll at 0, as Maelstrom's do. */
+    public WorkloadOptions(
+            List<String> nodes,
+            int concurrency,
+            long latencyMs,
+            Topology topology,
+            Keys keys,
+            List<String> consistencyModels,
+            boolean strict,
+            Seed seed) {
+        this(nodes, concurrency, latencyMs, topology, keys, consistencyModels, strict, false, seed);
     }
 
     /** Says which client talks to which node. */
@@ -36,7 +51,7 @@ public record WorkloadOptions(
     /** The default options with one client for each node and no latency. */
     public static WorkloadOptions defaults(List<String> nodes, Seed seed) {
         return new WorkloadOptions(
-                nodes, nodes.size(), 0, Topology.GRID, Keys.DEFAULT, List.of("strict-serializable"), false, seed);
+                nodes, nodes.size(), 0, Topology.GRID, Keys.DEFAULT, List.of("strict-serializable"), true, seed);
     }
 
     /** Options for its checker alone. Only generators use the nodes, keys and seed. */

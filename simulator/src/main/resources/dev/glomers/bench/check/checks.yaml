@@ -125,8 +125,8 @@ checks:
       of `add`.
     evidence: A read must follow an acknowledged add.
     misses: >-
-      Stale reads are measured, but do not fail the test. To find elements that nobody added, or that appear twice in a
-      read, turn on the test option `strict`.
+      Stale reads are measured, but do not fail the test. Without the test option `strict`, the check also misses elements
+      that nobody added, or that appear twice in a read.
     anomalies: [lost-element, unexpected-value, duplicate-value]
     node: g-set
     example: |

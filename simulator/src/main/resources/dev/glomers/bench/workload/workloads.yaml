@@ -63,7 +63,7 @@ kafka:
       The node returns the committed offsets, and may omit keys that have none. A client sends this request when it
       switches to other keys.
   checks: [kafka]
-  options: [key-count, max-writes-per-key, strict]
+  options: [key-count, max-writes-per-key, poll-from-committed, strict]
   node: kafka
 
 lin-kv:
@@ -75,7 +75,7 @@ lin-kv:
       out after one second, or after ten times the `latency` if that is longer.
     - >-
       As on Maelstrom, only the clients of the first key send reads. Maelstrom also accepts a read that finds no value
-      after an acknowledged write, and so does the simulator. Set the option `strict` to reject such a read.
+      after an acknowledged write. Glomers rejects such a read, unless the option `strict` is off.
   requests:
     read: The node returns the key's value, or error 20 if the key does not exist.
     write: The node sets the key's value.

@@ -37,7 +37,7 @@ final class LateStartTest {
                         journal,
                         panic,
                         "up",
-                        new TestContext(Optional.empty(), isOurs, load, effects -> List.of(), false))
+                        new TestContext(Optional.empty(), isOurs, load, effects -> List.of(), false, false))
                 .explain();
         return why.kind() + ": " + why.text();
     }

@@ -73,8 +73,11 @@ final class UnitTestSource {
                         .equals(TestSettings.DEFAULT.checking().consistencyModels())) {
             calls.add("consistencyModels(" + quoted(plan.consistencyModels()) + ")");
         }
-        if (plan.strict()) {
-            calls.add("strict()");
+        if (!plan.strict()) {
+            calls.add("strict(false)");
+        }
+        if (plan.settings().checking().pollsFromCommitted()) {
+            calls.add("pollFromCommitted()");
         }
         if (plan.availability() instanceof Availability.AtLeast least) {
             calls.add("availability(new Availability.AtLeast(" + least.fraction() + "))");

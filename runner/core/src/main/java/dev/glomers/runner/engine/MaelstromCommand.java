@@ -1,5 +1,6 @@
 package dev.glomers.runner.engine;
 
+import dev.glomers.bench.plan.StrictFlags;
 import dev.glomers.bench.input.PlanFlags;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.plan.Launch;
@@ -28,7 +29,6 @@ public final class MaelstromCommand {
      */
     static List<String> argv(PreparedTest test, Path launcher, boolean isMounted, boolean isSeeded) {
         TestPlan plan = test.plan();
-        List<String> seed = isSeeded ? List.of("--seed", Long.toString(plan.seed())) : List.of();
         PlanFlags.Node node = node(plan, launcher, isMounted);
         if (!isSeeded && plan.hasProcesses()) {
             // The bench would do this itself.
@@ -36,7 +36,12 @@ public final class MaelstromCommand {
                     node.flags(),
                     node.arguments().stream().map(NodeVariables::unescaped).toList());
         }
-        return PlanFlags.forHarness(test, node, seed);
+        if (!isSeeded) {
+            return StrictFlags.forMaelstrom(PlanFlags.forHarness(test, node, List.of()));
+        }
+        // The archive records these flags, and glomers reads them too. So they state the option for both defaults.
+        List<String> argv = PlanFlags.forHarness(test, node, List.of("--seed", Long.toString(plan.seed())));
+        return plan.strict() ? StrictFlags.forBench(argv) : argv;
     }
 
     /** The arguments for Maelstrom as it was released. Empty if it cannot run the test, or if the node is no process. */

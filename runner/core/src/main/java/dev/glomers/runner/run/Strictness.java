@@ -21,8 +21,10 @@ import java.util.Optional;
 
 /** The reasons for which Glomers does not pass a test that can pass on Maelstrom. */
 public enum Strictness {
+    STRICT_CHECK("Maelstrom's checker overlooks this anomaly, although the workload's specification forbids it"),
     IDLE_NODES("Maelstrom does not mind nodes that serve no request, but they have not done their task"),
     NO_FINAL_READ("Maelstrom accepts a test without a successful final read, which leaves it nothing to check"),
+    STOPPED_SERVING("Maelstrom does not mind nodes that stop serving, as long as each kind of request has succeeded once"),
     MUTED_NODES("Maelstrom does not mind a muted node, although none of its later responses is checked"),
     STOPPED_NODES("Maelstrom takes each timeout for an indeterminate operation, even if the node never answers again"),
     UNTESTED_FAULT("Maelstrom accepts a test whose fault never took effect, which says nothing about that fault"),
@@ -57,7 +59,10 @@ public enum Strictness {
         return switch (test.status()) {
             case VALID -> Optional.of(LIMIT).filter(any -> grading.missesLimit());
             case HUNG -> Optional.of(STOPPED_NODES);
-            case INVALID -> Optional.of(NODE_REPORT).filter(any -> hasReportOfNode(test));
+            case INVALID ->
+                test.failsOnlyStrictChecks()
+                        ? Optional.of(STRICT_CHECK)
+                        : Optional.of(NODE_REPORT).filter(any -> hasReportOfNode(test));
             case UNKNOWN ->
                 test.evidence().gaps().stream()
                         .map(EvidenceGap::kind)
@@ -102,6 +107,7 @@ public enum Strictness {
         return switch (gap) {
             case ABSENT_NODES, SILENT_NODES -> IDLE_NODES;
             case NO_FINAL_READ -> NO_FINAL_READ;
+            case STOPPED_NODES -> STOPPED_SERVING;
             case NO_RECOVERY -> STOPPED_NODES;
             case MUTED_NODES -> MUTED_NODES;
         };

@@ -54,13 +54,9 @@ final class UncountedAdditions {
 
     Optional<Sentences> find(boolean isSilent) {
         return reads.stream()
-                .filter(read -> read.value > read.sent)
+                .filter(read -> isSilent && read.value > read.sentToNode && read.value <= read.sent)
                 .findFirst()
-                .map(read -> Hint.none(read.words() + ", when all clients together had added " + read.sent))
-                .or(() -> reads.stream()
-                        .filter(read -> isSilent && read.value > read.sentToNode)
-                        .findFirst()
-                        .map(read -> UnsharedWrites.withoutMessages(read.span.node())))
+                .map(read -> UnsharedWrites.withoutMessages(read.span.node()))
                 .or(this::onlyAtEnd);
     }
 

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Warns of nodes that pass Maelstrom's checkers without doing what their challenge asks for. */
+/** Warns of nodes that seem not to do what their challenge asks for, although their workload allows each of their responses. */
 public final class UndoneTasks {
     /** With fewer chances to show something, a node may have had bad luck. */
     static final int MIN_CHANCES = 20;

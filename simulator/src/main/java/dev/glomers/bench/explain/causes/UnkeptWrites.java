@@ -12,14 +12,11 @@ import dev.glomers.checkers.text.Sentences;
 import dev.glomers.checkers.text.UnitFormat;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Finds registers that do not keep their writes. Weak isolation levels allow any old value, even the initial null. */
 final class UnkeptWrites {
@@ -31,10 +28,9 @@ final class UnkeptWrites {
 
     private UnkeptWrites() {}
 
-    /** Finds a value that nobody wrote, or many reads that miss a write which their own node had acknowledged. */
+    /** Finds many reads that miss a write which their own node had acknowledged. */
     static Optional<Sentences> inReads(Scene scene) {
         CalmPeriods calm = new CalmPeriods(scene);
-        Set<List<@Nullable Object>> written = new LinkedHashSet<>();
         Map<List<Object>, List<ObservedStep>> acknowledged = new LinkedHashMap<>();
         List<String> outdated = new ArrayList<>();
         int chances = 0;
@@ -43,13 +39,8 @@ final class UnkeptWrites {
             for (ObservedStep step : ObservedStep.of(op)) {
                 List<ObservedStep> own =
                         acknowledged.computeIfAbsent(List.of(span.node(), step.key()), first -> new ArrayList<>());
-                if (op.type() == OpType.INVOKE && !step.isRead()) {
-                    written.add(step.version());
-                } else if (op.isOk("txn") && !step.isRead()) {
+                if (op.isOk("txn") && !step.isRead()) {
                     own.add(step);
-                } else if (op.isOk("txn") && step.value() != null && !written.contains(step.version())) {
-                    return Optional.of(Hint.none("A transaction on %s read %s, which no client had written"
-                            .formatted(span.node(), step.name())));
                 } else if (op.isOk("txn") && !own.isEmpty() && calm.precedesRestarts(span)) {
                     chances++;
                     missedWrite(scene.history(), step, own)

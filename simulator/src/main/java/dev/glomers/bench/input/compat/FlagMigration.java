@@ -23,11 +23,11 @@ public final class FlagMigration {
     public static List<String> ofScenario(List<String> stored, String text, Path directory) {
         List<String> flags = withCurrentNames(stored, directory);
         if (text.contains("#: written-by ")) {
-            return withModel(flags);
+            return withModel(withPolls(flags));
         }
         boolean isGenerated =
                 text.isEmpty() || text.contains("# Events: time in ms, who, what.") || text.contains("#: bug ");
-        return isGenerated ? withModel(withFirstDate(flags)) : flags;
+        return isGenerated ? withModel(withFirstDate(withPolls(flags))) : flags;
     }
 
     /**
@@ -54,6 +54,14 @@ public final class FlagMigration {
 
     private static List<String> withModel(List<String> flags) {
         return has(flags, "--fault-model") ? flags : with(flags, "--fault-model", FormerModels.UNSTATED);
+    }
+
+    /** The option strict also let the clients of kafka begin at the committed offsets. */
+    private static List<String> withPolls(List<String> flags) {
+        boolean isKafka = Collections.indexOfSubList(ofTest(flags), List.of("-w", "kafka")) >= 0;
+        return isKafka && has(flags, "--strict") && !has(flags, "--poll-from-committed")
+                ? Stream.concat(Stream.of("--poll-from-committed"), flags.stream()).toList()
+                : flags;
     }
 
     /** Only processes in virtual time have a date. */

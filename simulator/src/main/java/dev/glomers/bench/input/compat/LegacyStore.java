@@ -75,6 +75,7 @@ public final class LegacyStore {
             Object value = test.get(Keyword.of(option.label()));
             if (option.isSwitch()) {
                 flags.addAll(Boolean.TRUE.equals(value) ? List.of("--" + option.label()) : List.of());
+                option.negatedFlag().filter(any -> Boolean.FALSE.equals(value)).ifPresent(flags::add);
             } else if (value instanceof Map<?, ?> latency) {
                 add(flags, option.label(), latency.get(Keyword.of("mean")));
                 add(flags, TestOption.LATENCY_DIST.label(), latency.get(Keyword.of("dist")));

@@ -65,6 +65,12 @@ public final class PlanMigration {
         if (plan.path("settings") instanceof ObjectNode settings) {
             // This option had no effect.
             settings.remove("first-boot");
+            // The option strict also let the clients of kafka begin at the committed offsets.
+            boolean isKafka = plan.at("/workload/name").stringValue("").equals("kafka")
+                    && !plan.path("workload").hasNonNull("source");
+            if (isKafka && settings.path("strict").asBoolean(false)) {
+                settings.put("poll-from-committed", "true");
+            }
             if (!settings.has("fault-model")) {
                 settings.put("fault-model", FormerModels.UNSTATED);
                 if (!settings.has("date") && hasProcessesInVirtualTime(plan)) {

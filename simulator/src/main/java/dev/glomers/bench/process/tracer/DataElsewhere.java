@@ -1,5 +1,6 @@
 package dev.glomers.bench.process.tracer;
 
+import java.util.Optional;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.sim.NodeLife;
 import dev.glomers.checkers.text.Sentences;
@@ -18,6 +19,7 @@ final class DataElsewhere {
     private boolean isInImage;
     private List<String> sharedTargets = List.of();
     private @Nullable Runnable warnOfWrite;
+    private Optional<String> firstFile = Optional.empty();
 
     DataElsewhere(Path storage, TemporaryDirectory temporary, boolean mayWarn) {
         this.storage = storage;
@@ -36,6 +38,7 @@ final class DataElsewhere {
             // Servers keep only locks and sockets there. PostgreSQL syncs its lock.
             return;
         }
+        firstFile = firstFile.or(() -> Optional.of(temporary.withoutName(file.path())));
         if (sharedTargets.stream().anyMatch(target -> (file.path() + "/").startsWith(target + "/"))) {
             warnOfSharedFile(file, life);
         } else if (file.isSynced()) {
@@ -57,11 +60,19 @@ final class DataElsewhere {
 
     /** Call this before a power failure, which could empty the directory. */
     void warnIfStorageIsEmpty() {
-        String[] names = storage.toFile().list();
-        if (warnOfWrite != null && names != null && names.length == 0) {
+        if (warnOfWrite != null && isStorageEmpty()) {
             warnOfWrite.run();
         }
         warnOfWrite = null;
+    }
+
+    boolean isStorageEmpty() {
+        String[] names = storage.toFile().list();
+        return names != null && names.length == 0;
+    }
+
+    Optional<String> firstFile() {
+        return firstFile;
     }
 
     private void warn(NodeLife life, String verb, DiskReport.Elsewhere file) {

@@ -1,5 +1,6 @@
 package dev.glomers.bench.process.tracer;
 
+import java.util.Optional;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.sim.DiskEvent;
 import dev.glomers.bench.sim.DiskMoment;
@@ -56,6 +57,7 @@ public final class TracedDisk implements NodeDisk {
     private DiskReport.@Nullable Held lastHold;
     private long lastHoldNanos;
     private int powerFailures;
+    private boolean hadFilesAtPowerFailure;
 
     /** The paths under which the tracer may know the storage directory. */
     private List<Path> storagePaths = List.of();
@@ -234,6 +236,16 @@ public final class TracedDisk implements NodeDisk {
     }
 
     @Override
+    public boolean hasHeldFiles() {
+        return hadFilesAtPowerFailure || !elsewhere.isStorageEmpty();
+    }
+
+    @Override
+    public Optional<String> fileElsewhere() {
+        return elsewhere.firstFile();
+    }
+
+    @Override
     public void watch(DiskMoment moment, LongConsumer listener) {
         watch = new Watch(moment, listener);
         changeDisk(DiskProtocol.watch(moment));
@@ -283,6 +295,7 @@ public final class TracedDisk implements NodeDisk {
     @Override
     public void cutPower(Loss loss) {
         powerFailures++;
+        hadFilesAtPowerFailure = hasHeldFiles();
         String fault = DiskProtocol.powerFailure(loss);
         elsewhere.warnIfStorageIsEmpty();
         TracerProcess running = node == null ? null : node.endWith(fault);

@@ -1,5 +1,6 @@
 package dev.glomers.runner.report.command;
 
+import dev.glomers.bench.plan.StrictFlags;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.bench.workload.Workloads;
@@ -93,7 +94,7 @@ record HarnessCommand(
                         && !flags.contains("--cwd")
                         && !command.hasHiddenValues()
                         && !command.passesPrivatePath(start.manifest())
-                ? start.enter() + TestHints.maelstrom(command.words())
+                ? start.enter() + TestHints.maelstrom(StrictFlags.forMaelstrom(command.words()))
                 : "";
     }
 
@@ -105,7 +106,7 @@ record HarnessCommand(
         List<String> node = List.of("--program", program.get(), "--seed", seed.toString());
         return Optional.of("docker run --rm --user \"$(id -u):$(id -g)\" -v \"$PWD:/work\" --entrypoint bench "
                 + Launchers.shell(List.of(start.image())) + " "
-                + Launchers.shell(command(node, Optional.empty()).words()));
+                + Launchers.shell(StrictFlags.forBench(command(node, Optional.empty()).words())));
     }
 
     /** Whether another executable's path existed not only in the container, or only during the run. */

@@ -135,7 +135,8 @@ record RunInvocation(RunManifest manifest, Path directory) {
         for (TestOption option : TestOption.values()) {
             String flag = "--" + option.label();
             if (option.isSwitch()) {
-                manifest.argv().stream().filter(flag::equals).forEach(flags::add);
+                List<String> forms = List.of(flag, option.negatedFlag().orElse(flag));
+                manifest.argv().stream().filter(forms::contains).forEach(flags::add);
             } else if (option != TestOption.NEMESIS_SCRIPT) {
                 flags.addAll(repeated(flag));
             }

@@ -1,6 +1,7 @@
 package dev.glomers.runner.run.imports;
 
 import dev.glomers.bench.result.TestResult;
+import dev.glomers.bench.jepsen.TestContext;
 import static dev.glomers.runner.experiment.Cell.idOf;
 
 import dev.glomers.bench.check.StoredHistory;
@@ -202,7 +203,7 @@ public record StoreImport(String experiment, List<Cell> cells, List<String> left
         List<CellWarning> warnings = new ArrayList<>();
         copy(cell.store().folder(), directory).map(CellWarning::other).ifPresent(warnings::add);
         Path store = directory.resolve("store");
-        StoreReader reader = new StoreReader(Optional.of(store), store.resolve("console.txt"));
+        StoreReader reader = new StoreReader(Optional.of(store), store.resolve("console.txt"), TestContext.IMPORTED);
         CellResult result = judged(store, reader);
         Optional<CheckReport> ofLog = result.status() == CellStatus.UNREADABLE ? checkLog(store) : Optional.empty();
         if (ofLog.flatMap(CheckReport::cutoff).isPresent()) {
