@@ -192,7 +192,7 @@ public sealed interface Outcome {
         @Override
         public List<String> warnings() {
             return result.warnings().stream()
-                    .filter(warning -> warning.kind() == Warning.Kind.REMARK)
+                    .filter(warning -> warning.kind() == Warning.Kind.NOTE)
                     .map(Warning::text)
                     .toList();
         }

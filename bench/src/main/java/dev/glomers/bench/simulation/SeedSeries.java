@@ -61,7 +61,7 @@ public final class SeedSeries implements AutoCloseable {
 
     /** The result of a run of this thread, without the faults that missed only because of its seed in a series. */
     static TestResult excuse(TestPlan plan, TestResult result) {
-        if (!isOpen() || result.isValid() || !result.hasFoundNothing()) {
+        if (!isOpen() || result.isValid() || !result.lacksOnlyFaults()) {
             return result;
         }
         int nodes = plan.nodes().size();

@@ -8,6 +8,8 @@ import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
+import dev.glomers.checkers.text.Warning.Kind;
 import dev.glomers.checkers.text.UnitFormat;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,8 +18,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Warns users if a verdict proves little, without changing the verdict. These warnings hold whichever checker judges
- * the history; {@link UncheckedAnomalies} has those that depend on the checker.
+ * The warnings about a history that hold whichever checker judges it. {@link UncheckedAnomalies} has those that depend on
+ * the checker.
  */
 public final class HistoryWarnings {
     private static final int MAX_SHOWN = 120;
@@ -30,31 +32,38 @@ public final class HistoryWarnings {
 
     private HistoryWarnings() {}
 
-    public static List<String> of(History history) {
-        List<String> remarks = new ArrayList<>();
-        MalformedReplies.of(history).ifPresent(remarks::add);
-        UnsentValues.remark(history).ifPresent(remarks::add);
-        onFewResults(history).ifPresent(remarks::add);
-        onLargeOffsets(history).ifPresent(remarks::add);
-
-        return remarks;
+    public static List<Warning> of(History history) {
+        List<Warning> warnings = new ArrayList<>(onResponses(history));
+        UnsentValues.remark(history).ifPresent(text -> warnings.add(new Warning(Kind.UNCHECKED_ANOMALY, text)));
+        onFewResults(history).ifPresent(warnings::add);
+        return warnings;
     }
 
-    /** Jepsen's checker of logs fills a vector up to the largest offset of each key. */
-    private static Optional<String> onLargeOffsets(History history) {
+    /** The warnings that can fail a test, which even a search with thousands of tests needs. */
+    public static List<Warning> onResponses(History history) {
+        List<Warning> warnings = new ArrayList<>();
+        MalformedReplies.of(history).ifPresent(text -> warnings.add(new Warning(Kind.MALFORMED_RESPONSE, text)));
+        onLargeOffsets(history).ifPresent(warnings::add);
+        return warnings;
+    }
+
+    /** Jepsen's checker of logs fills a vector up to the largest offset of each key, and a vector's index is an int. */
+    private static Optional<Warning> onLargeOffsets(History history) {
         long largest = history.clientOps()
                 .filter(op -> op.isOk("send"))
                 .mapToLong(op -> Edn.at(op.value(), 0, 2, 0) instanceof Long offset ? offset : 0)
                 .max()
                 .orElse(0);
-        return largest < LARGE_OFFSET
-                ? Optional.empty()
-                : Optional.of(new Sentences(
-                                "A send got the offset " + largest
-                                        + ". Offsets may have gaps, but Maelstrom's checker needs time"
-                                        + " and memory in proportion to the largest one, and may never finish",
-                                "count the offsets of each key from 0, instead of taking them from a clock")
-                        .text());
+        if (largest < LARGE_OFFSET) {
+            return Optional.empty();
+        }
+        boolean isTooLarge = largest > Integer.MAX_VALUE;
+        Sentences advice = new Sentences(
+                "A send got the offset " + largest + ". Offsets may have gaps, but Maelstrom's checker needs time"
+                        + " and memory in proportion to the largest one, and "
+                        + (isTooLarge ? "cannot finish" : "may never finish"),
+                "count the offsets of each key from 0, instead of taking them from a clock");
+        return Optional.of(new Warning(isTooLarge ? Kind.BREAKS_MAELSTROM : Kind.LARGE_OFFSETS, "", advice));
     }
 
     /**
@@ -92,14 +101,14 @@ public final class HistoryWarnings {
     }
 
     /** Warns if nearly no op was ok: a verdict on the others proves little. */
-    public static Optional<String> onFewResults(History history) {
+    public static Optional<Warning> onFewResults(History history) {
         long asked =
                 history.clientOps().filter(op -> op.type() == OpType.INVOKE).count();
         long ok = history.clientOps().filter(op -> op.type() == OpType.OK).count();
         return ok == 0 || ok * FEW > asked
                 ? Optional.empty()
-                : Optional.of("Only " + ok + " of " + Plural.of(asked, "op")
-                        + " succeeded, so the verdict says very little.");
+                : Optional.of(new Warning(Kind.FEW_RESULTS, "Only " + ok + " of " + Plural.of(asked, "op")
+                        + " succeeded, so the verdict says very little."));
     }
 
     /** Reports replies to transactions that have other steps than the request. */

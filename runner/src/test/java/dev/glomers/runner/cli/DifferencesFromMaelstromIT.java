@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli;
 
+import dev.glomers.checkers.text.Warning;
 import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -69,7 +70,7 @@ class DifferencesFromMaelstromIT {
         }
     }
 
-    private void assertKinds(CellWarning.Kind... kinds) throws IOException {
+    private void assertKinds(Warning.Kind... kinds) throws IOException {
         List<CellWarning> warnings = onlyCell().warnings();
         assertEquals(List.of(kinds), warnings.stream().map(CellWarning::kind).toList(), warnings::toString);
     }
@@ -148,7 +149,7 @@ class DifferencesFromMaelstromIT {
                 run("simulator", "threads", ECHO + "race-tests: true\nexpectations: {op-latency.max: < 0.01 ms}\n");
 
         assertEquals(ExitCode.MISSED.code(), printed.exitCode(), printed::toString);
-        assertKinds(CellWarning.Kind.STRICTER);
+        assertKinds(Warning.Kind.STRICTER);
         assertSays(printed, "preemptions of threads");
     }
 
@@ -162,7 +163,7 @@ class DifferencesFromMaelstromIT {
     void aSecondInitOkGetsAWarning(String engine) throws IOException {
         Printed printed = run(engine, "second-init-ok", ECHO);
 
-        assertKinds(CellWarning.Kind.SECOND_REPLY);
+        assertKinds(Warning.Kind.SECOND_REPLY);
         assertSays(printed, "n0 answered init twice");
         assertCommands(1, printed);
     }
@@ -172,7 +173,7 @@ class DifferencesFromMaelstromIT {
     void anEndlessRetryLoopGetsAWarning(String engine) throws IOException {
         Printed printed = run(engine, "endless-retry", "workload: echo\noptions: {node-count: 1, time-limit: 7}\n");
 
-        assertKinds(CellWarning.Kind.ENDLESS_RETRY);
+        assertKinds(Warning.Kind.ENDLESS_RETRY);
         assertSays(printed, "kept retrying the same cas, which seq-kv refused");
         assertCommands(1, printed);
     }

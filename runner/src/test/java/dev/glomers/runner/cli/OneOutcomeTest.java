@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli;
 
+import dev.glomers.checkers.text.Warning;
 import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -9,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
-import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.Run;
@@ -47,7 +47,7 @@ final class OneOutcomeTest {
         DISTURBED(
                 Outcome.UNDECIDED,
                 cell -> cell.expectBelow(Metric.MSGS_PER_OP, 1, "< 1").disturbed()),
-        STOPPED_SEARCH(Outcome.UNFINISHED, cell -> cell.warned(CellWarning.Kind.UNFINISHED_SEARCH, "Stopped.")),
+        STOPPED_SEARCH(Outcome.UNFINISHED, cell -> cell.warned(Warning.Kind.UNFINISHED_SEARCH, "Stopped.")),
         FAILED_ENGINE(Outcome.UNFINISHED, cell -> cell.ended(CellStatus.CRASHED, null, "The engine failed.")),
         NOT_RUN(Outcome.UNFINISHED, cell -> cell);
 

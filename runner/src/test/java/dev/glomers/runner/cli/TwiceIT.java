@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli;
 
+import dev.glomers.checkers.text.Warning;
 import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -11,7 +12,6 @@ import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
-import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.HuntFailure;
 import dev.glomers.runner.archive.HuntRecord;
@@ -182,7 +182,7 @@ final class TwiceIT {
         CellRecord cell = onlyCell();
         assertEquals(CellStatus.INVALID, cell.status());
         assertTrue(ReplayRecord.hasDiffered(cell.replay()));
-        assertEquals(1, cell.warnings(CellWarning.Kind.NONDETERMINISM).size());
+        assertEquals(1, cell.warnings(Warning.Kind.NONDETERMINISM).size());
     }
 
     @Test

@@ -1,12 +1,12 @@
 package dev.glomers.runner.cli;
 
+import dev.glomers.checkers.text.Warning;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
-import dev.glomers.runner.archive.CellWarning;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ final class WeakWorkloadIT {
         List<CellRecord> cells = Archive.read(stored).cells();
         assertEquals(2, cells.size());
         cells.forEach(cell ->
-                assertEquals(1, cell.warnings(CellWarning.Kind.WEAK_WORKLOAD).size(), cell::toString));
+                assertEquals(1, cell.warnings(Warning.Kind.WEAK_WORKLOAD).size(), cell::toString));
     }
 
     @Test

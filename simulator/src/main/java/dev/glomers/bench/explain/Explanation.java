@@ -11,8 +11,8 @@ import java.util.Optional;
  * @param node the node to blame; empty if there is no single one
  * @param text whole sentences, with a fix on the second line if one is known
  * @param output the last output of a node that crashed, to append to the text; may be empty
- * @param key what identifies this reason in another run: the label of a gap in the evidence, the name of a fault, or
- *     the source line of a hang; may be empty
+ * @param key what identifies this reason in another run: the label of a gap in the evidence or of a warning, the name of
+ *     a fault, or the source line of a hang; may be empty
  * @param ops the operations that show it; may be empty
  * @param signature that of the failure, if this explains a crash, a hang, or an anomaly of a test that ended early
  */
@@ -28,10 +28,14 @@ public record Explanation(
         HANG,
         /** A Java protocol threw an exception, which may also be the cause of other anomalies. */
         EXCEPTION,
+        /** The checkers found no error, but a warning proves a violation. */
+        VIOLATION,
         /** The checkers found no error, but the test gave them too little to check. */
         MISSING_EVIDENCE,
         /** The checkers found no error, but a requested fault never affected a node. */
         MISSED_FAULT,
+        /** The checkers found no error, but a warning says that the test has shown less than its pass would claim. */
+        DOUBT,
         /** What the checkers found, or why they could not decide. */
         VERDICT,
         /** The cause that the messages show, such as one that was lost and never sent again. */

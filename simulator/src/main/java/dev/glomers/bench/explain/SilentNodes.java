@@ -72,7 +72,7 @@ public final class SilentNodes {
                                 ? "answer each request, also if there is nothing to report"
                                 : ""));
             } else if (!isOfBench) {
-                report.accept(describe(ops, unanswered));
+                problems.add(describe(node, ops, unanswered));
             } else if (ops.stream().skip(ops.size() - unanswered).allMatch(Timeouts::timedOut)
                     && unanswered < ops.size()) {
                 report.accept(new Sentences(since(ops, ops.size() - (int) unanswered), ""));
@@ -111,20 +111,18 @@ public final class SilentNodes {
     }
 
     /** @param ops the completions of all requests to the node */
-    private static Sentences describe(List<Op> ops, long unanswered) {
+    private static NodeProblem describe(String node, List<Op> ops, long unanswered) {
         int heard = ops.size();
         while (heard > 0 && Timeouts.timedOut(ops.get(heard - 1))) {
             heard--;
         }
         int last = ops.size() - heard;
         if (last < unanswered) {
-            return new Sentences(
-                    "did not answer %s of %s requests in time, but answered others in between"
-                            .formatted(unanswered, ops.size()),
-                    "",
-                    NO_REASON);
+            String cause = "did not answer %s of %s requests in time, but answered others in between"
+                    .formatted(unanswered, ops.size());
+            return new NodeProblem(NodeProblem.Type.TIMEOUTS, node, new Sentences(cause, "", NO_REASON));
         }
-        return new Sentences(since(ops, heard), "", NO_REASON);
+        return new NodeProblem(NodeProblem.Type.UNANSWERED, node, new Sentences(since(ops, heard), "", NO_REASON));
     }
 
     /** @param heard the number of requests before the node fell silent */

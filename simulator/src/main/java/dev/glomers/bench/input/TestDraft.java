@@ -322,4 +322,8 @@ public final class TestDraft {
         // Don't resolve links: a launcher may find its files by the path with which it was called.
         return directory.resolve(name).toAbsolutePath().normalize();
     }
+
+    boolean has(TestOption option) {
+        return values.containsKey(option);
+    }
 }

@@ -57,7 +57,7 @@ final class LogAnalysis {
         unmatched.forEach(text -> all.add(new Warning(Kind.MISTAKE, "", text)));
         all.addAll(LoggedErrors.of(logs.nodes().panics(), crashed, evidence.areServers()));
         if (unmatched.isEmpty() && logs.scene().isPresent()) {
-            Set<String> known = new LinkedHashSet<>(nodesWith(all, EnumSet.range(Kind.REAL_CLOCK, Kind.UNANSWERED)));
+            Set<String> known = new LinkedHashSet<>(nodesWith(all, EnumSet.range(Kind.REAL_CLOCK, Kind.TIMEOUTS)));
             known.addAll(mutedNodes());
             known.addAll(evidence.muted());
             known.addAll(logs.nodes().panics().keySet());
@@ -99,7 +99,8 @@ final class LogAnalysis {
     private List<String> unmatchedReplies() {
         boolean hasTimedOut =
                 logs.history().stream().flatMap(History::clientOps).anyMatch(Timeouts::timedOut);
-        return hasTimedOut ? UnmatchedReplies.describe(logs::readSent) : List.of();
+        boolean hasFaults = logs.history().stream().anyMatch(History::hasEffectiveFaults);
+        return hasTimedOut ? UnmatchedReplies.describe(logs::readSent, hasFaults) : List.of();
     }
 
     /** Our patch records these only in the history. The bench writes warnings of its own. */

@@ -134,14 +134,14 @@ public final class StoredRun {
         TestResult test = TestResult.unchecked(scene, analysis.warnings(TestEvidence.NONE));
         Optional<Warning> cause = test.warnings().stream()
                 .filter(warning -> warning.kind() != Warning.Kind.REAL_CLOCK)
-                .filter(warning -> warning.kind().compareTo(Warning.Kind.OTHER) < 0)
+                .filter(warning -> warning.kind().canExplainFailure())
                 .findFirst();
         if (cause.isEmpty()) {
             return test;
         }
         Explanation.Kind kind = switch (cause.get().kind()) {
             case LATE_START -> Explanation.Kind.LATE_START;
-            case HANG -> Explanation.Kind.HANG;
+            case HANG, SUSPECTED_HANG -> Explanation.Kind.HANG;
             default -> Explanation.Kind.CRASH;
         };
         return test.with(List.of(explanation(kind, cause.get())), List.of());
@@ -230,7 +230,8 @@ public final class StoredRun {
                         isValid && context.hasLimits() ? StoredSpacetime.costsOfStore(directory) : List.of()),
                 AssertionCoverage.NONE,
                 isValid ? StoredBasis.read(directory, history) : Optional.empty(),
-                false);
+                false,
+                context.isStrict());
     }
 
     private List<TestedFaults.Missed> missedFaults(EdnMap results, Path directory) {
@@ -295,13 +296,13 @@ public final class StoredRun {
 
     private List<Warning> warnings(EdnMap results, TestEvidence evidence) {
         List<Warning> warnings = new ArrayList<>(analysis.warnings(evidence));
-        List<String> texts = new ArrayList<>(List.of(historyProblem));
+        addIfNew(warnings, Warning.Kind.NOTE, historyProblem);
         // Our bench has its warnings about the history in the results.
         if (!isOfBench(results) && history.isPresent()) {
-            texts.addAll(HistoryWarnings.of(history.get()));
+            warnings.addAll(HistoryWarnings.of(history.get()));
             scene.ifPresent(known -> warnings.addAll(warningsAboutMessages(known)));
             if (results.valid().orElse(true)) {
-                texts.addAll(ErrorReplies.of(history.get(), false));
+                ErrorReplies.of(history.get(), false).forEach(text -> addIfNew(warnings, Warning.Kind.FAILED_REQUESTS, text));
                 scene.flatMap(known -> UndoneTasks.inHistory(known, VerdictText.hasNoServerMessages(results.entries())))
                         .ifPresent(warnings::add);
                 scene.filter(any -> results.valid().isPresent())
@@ -310,14 +311,13 @@ public final class StoredRun {
                         .ifPresent(warnings::add);
             }
             store.flatMap(directory -> Recheck.history(directory, history))
-                    .ifPresent(stored -> texts.addAll(stored.uncheckedAnomalies()));
+                    .ifPresent(stored -> stored.uncheckedAnomalies().forEach(text -> addIfNew(warnings, Warning.Kind.UNCHECKED_ANOMALY, text)));
         }
-        texts.forEach(text -> addIfNew(warnings, Warning.Kind.REMARK, text));
         List<?> ofBench = new ArrayList<>(results.map("bench").items("warnings"));
         int busyMachine = (int)
                 results.map("bench").map("machine").number("warning-index").orElse(-1);
         for (int i = 0; i < ofBench.size(); i++) {
-            Warning.Kind kind = i == busyMachine ? Warning.Kind.BUSY_MACHINE : Warning.Kind.REMARK;
+            Warning.Kind kind = i == busyMachine ? Warning.Kind.BUSY_MACHINE : Warning.Kind.NOTE;
             addIfNew(warnings, kind, String.valueOf(ofBench.get(i)));
         }
         return warnings;
@@ -339,7 +339,7 @@ public final class StoredRun {
                 found.sent(StoredSpacetime.message(event.what()), event.timeNanos());
             }
         });
-        return found.in(known);
+        return Stream.concat(found.onInit().stream(), found.in(known).stream()).toList();
     }
 
     private static void addIfNew(List<Warning> warnings, Warning.Kind kind, String text) {

@@ -49,7 +49,7 @@ public record TracerReport(
         long guesses = guesses(timeLimit);
         if (guesses > 0) {
             warnings.add(new Warning(
-                    Warning.Kind.REMARK,
+                    Warning.Kind.NONDETERMINISM,
                     "",
                     Sentences.more(
                             "This test may not reproduce from its seed: " + Plural.of(guesses, "time")
@@ -61,7 +61,7 @@ public record TracerReport(
             Sentences advice = NodeCpu.slowStart(start, TestPlan.MAELSTROM_INIT_TIMEOUT);
             warnings.add(new Warning(Warning.Kind.SLOW_START, "", advice.after("A node ")));
         }
-        NodeCpu.warning(busiestSecond).ifPresent(text -> warnings.add(new Warning(Warning.Kind.NODE_CPU, "", text)));
+        NodeCpu.warning(busiestSecond).ifPresent(text -> warnings.add(new Warning(Warning.Kind.BUSY_NODE, "", text)));
         return warnings;
     }
 

@@ -29,12 +29,12 @@ final class UnmatchedReplies {
      *
      * @param journal passes each message to its argument, in order
      */
-    static List<String> describe(Consumer<Consumer<Sent>> journal) {
+    static List<String> describe(Consumer<Consumer<Sent>> journal, boolean hasFaults) {
         Map<String, Conversation> byClient = new LinkedHashMap<>();
         Map<String, NodeProblem> byNode = new LinkedHashMap<>();
         journal.accept(message -> {
             if (Packet.isClient(message.src())) {
-                byClient.computeIfAbsent(message.src(), client -> new Conversation(byNode))
+                byClient.computeIfAbsent(message.src(), client -> new Conversation(byNode, hasFaults))
                         .asked(message);
             } else if (byClient.containsKey(message.dest())) {
                 byClient.get(message.dest()).answered(message);
@@ -47,12 +47,14 @@ final class UnmatchedReplies {
     /** The requests of a client, which has one at a time. */
     private static final class Conversation {
         private final Map<String, NodeProblem> byNode;
+        private final boolean hasFaults;
         private final Set<String> givenUp = new TreeSet<>();
         private @Nullable Sent request;
         private @Nullable Sent misfit;
 
-        Conversation(Map<String, NodeProblem> byNode) {
+        Conversation(Map<String, NodeProblem> byNode, boolean hasFaults) {
             this.byNode = byNode;
+            this.hasFaults = hasFaults;
         }
 
         void asked(Sent next) {
@@ -86,7 +88,9 @@ final class UnmatchedReplies {
             if (asked != null && wrong != null) {
                 String type = String.valueOf(asked.get("type"));
                 UnmatchedResponse reply = new UnmatchedResponse(StoredSpacetime.message(wrong), type, msgId(asked));
-                byNode.putIfAbsent(wrong.src(), reply.problem());
+                if (reply.isMistake(hasFaults)) {
+                    byNode.putIfAbsent(wrong.src(), reply.problem());
+                }
             }
             request = null;
             misfit = null;

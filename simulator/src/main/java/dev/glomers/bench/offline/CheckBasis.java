@@ -1,5 +1,6 @@
 package dev.glomers.bench.offline;
 
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.bench.check.CheckOptions;
 import dev.glomers.bench.check.CheckSettings;
 import dev.glomers.bench.check.CheckTrait;
@@ -243,7 +244,7 @@ record CheckBasis(
             (isOfNodes ? UnsentValues.remark(ops) : UnsentValues.withoutFix(ops)).ifPresent(warnings::add);
             Checkers.nothingJudged(name, ops).ifPresent(warnings::add);
         }
-        HistoryWarnings.onFewResults(ops).ifPresent(warnings::add);
+        HistoryWarnings.onFewResults(ops).map(Warning::text).ifPresent(warnings::add);
         // The checkers of Maelstrom's other workloads get the ops of one key at a time.
         boolean seesKeys = name.equals("lin-kv") || !Checkers.workloads().contains(name);
         UncheckedAnomalies unchecked = new UncheckedAnomalies(seesKeys ? ops : history.values(), core);

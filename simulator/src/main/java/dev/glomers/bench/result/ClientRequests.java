@@ -42,32 +42,34 @@ final class ClientRequests {
         if (request.response == null) {
             client.requests.put(id.getAsLong(), new Request(request.node, request.type, response.type()));
         } else if (client.secondResponse == null) {
-            client.secondResponse =
-                    new NodeProblem(NodeProblem.Type.SECOND_REPLY, response.src(), describe(request, response));
+            client.secondResponse = describe(request, response);
         }
     }
 
-    private static Sentences describe(Request request, Message second) {
+    private static NodeProblem describe(Request request, Message second) {
         String sent = "It sent again: " + QuotedOutput.of(Json.encode(second));
         if (request.type.equals("init")) {
-            return new Sentences(
-                    "answered init twice. On the real clock, the second response can come after its client has left,"
+            Sentences advice = new Sentences(
+                    "answered init twice. On the real clock, the second response comes after its client has left,"
                             + " and Maelstrom then mutes the node",
                     "send init_ok once. Maelstrom's library for Go sends it, so a handler for init must not",
                     sent);
+            return new NodeProblem(NodeProblem.Type.SECOND_INIT_OK, second.src(), advice);
         }
-        return new Sentences(
+        Sentences advice = new Sentences(
                 "answered " + second.dest() + "'s " + request.type + " twice, first with " + request.response
                         + ". Maelstrom mutes a node whose second response comes after the client has left",
                 "answer each request once",
                 sent);
+        return new NodeProblem(NodeProblem.Type.SECOND_REPLY, second.src(), advice);
     }
 
     /** A client without a surplus of responses may only have got one with a wrong {@code in_reply_to}. */
-    List<NodeProblem> secondResponses() {
+    List<NodeProblem> secondResponses(NodeProblem.Type type) {
         return clients.values().stream()
                 .filter(client -> client.responses > client.requests.size())
                 .flatMap(client -> Stream.ofNullable(client.secondResponse))
+                .filter(problem -> problem.type() == type)
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package dev.glomers.bench.result;
 
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.process.nodelog.ConstantText;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
  * fails in the same way.
  *
  * @param part {@code workload} if a response was wrong, or else the names of the other invalid parts of the verdict. It
- *     is {@code crash}, {@code hang}, the label of a gap in the evidence or a missed limit, and empty if the run did not fail.
+ *     is {@code crash}, {@code hang}, the label of a warning or of a gap in the evidence, or a missed limit, and empty if the run did not fail.
  * @param anomalies the kinds of the workload's anomalies, the clearest first, each with its keys as EDN
  * @param signatures one for each failure of the run, the clearest first
  */
@@ -68,6 +69,8 @@ public record FailureKind(String part, Map<AnomalyKind, Set<String>> anomalies, 
                 Status.CRASHED.label(),
                 Status.HUNG.label()));
         Stream.of(EvidenceGap.Kind.values()).forEach(gap -> names.add(gap.label()));
+        Stream.of(Warning.Kind.MISTAKE, Warning.Kind.BREAKS_MAELSTROM, Warning.Kind.MALFORMED_RESPONSE)
+                .forEach(kind -> names.add(kind.label()));
         AnomalyKinds.all().forEach(kind -> names.add(kind.name()));
         AnomalyKind.declaredBy(ObservedKinds.class).forEach(kind -> names.add(kind.name()));
         return names;
@@ -84,7 +87,11 @@ public record FailureKind(String part, Map<AnomalyKind, Set<String>> anomalies, 
                 .toList();
         return switch (result.status()) {
             case VALID -> NONE;
-            case INVALID -> of(result.verdict().orElseThrow()).and(observed);
+            case INVALID ->
+                result.first(Explanation.Kind.VIOLATION)
+                        .map(violation -> missed(violation.key()))
+                        .orElseGet(() -> of(result.verdict().orElseThrow()))
+                        .and(observed);
             case UNKNOWN ->
                 result.first(Explanation.Kind.MISSING_EVIDENCE)
                         .map(gap -> missed(gap.key()))
@@ -99,6 +106,7 @@ public record FailureKind(String part, Map<AnomalyKind, Set<String>> anomalies, 
         return explanation.signature().or(() -> switch (explanation.kind()) {
             case CRASH, LATE_START -> Optional.of(Signature.ofCrash("", placeIn(explanation.text())));
             case HANG -> Optional.of(Signature.ofHang("", explanation.key()));
+            case VIOLATION -> Optional.of(Signature.of(explanation.key()));
             default -> Optional.empty();
         });
     }

@@ -30,14 +30,24 @@ public final class MessageWarnings {
         }
     }
 
+    /** The warnings about a second {@code init_ok}, which no fault can cause. */
+    public List<Warning> onInit() {
+        return warnings(clients.secondResponses(NodeProblem.Type.SECOND_INIT_OK));
+    }
+
+    /** The other warnings. */
     public List<Warning> in(Scene scene) {
         List<NodeProblem> problems = new ArrayList<>();
         // A node that gets a request twice may answer it twice.
         if (FaultEffects.ofSchedule(scene.history()).times(Fault.DUPLICATE) == 0) {
-            problems.addAll(clients.secondResponses());
+            problems.addAll(clients.secondResponses(NodeProblem.Type.SECOND_REPLY));
         }
         problems.addAll(
                 loops.find(lastNanos, clients, scene.history().hasEffectiveFaults() ? scene.nodes() : List.of()));
+        return warnings(problems);
+    }
+
+    private static List<Warning> warnings(List<NodeProblem> problems) {
         return NodeProblem.groups(problems).stream()
                 .map(group -> NodeProblem.warning(group))
                 .toList();

@@ -43,10 +43,11 @@ import java.util.stream.Stream;
  * @param scene the history with its nodes and clients; empty if the test ended before its last operation
  * @param verdict as in results.edn; empty if nothing was checked. A test with a valid verdict can still fail
  * @param observed what the harness saw beside the verdict, such as a crash, a hang or missing evidence
- * @param warnings what deserves attention, but decides nothing
+ * @param warnings what else deserves attention. Those that have a consequence also appear in {@code observed}
  * @param basis what a valid verdict rests on; empty for a test without a store
  * @param isReplayable whether the seed should reproduce the test, and a second run cannot repeat an effect on a
  *     program outside the test
+ * @param isStrict false if the user has asked for Maelstrom's own verdict
  */
 public record TestResult(
         Optional<Scene> scene,
@@ -57,17 +58,21 @@ public record TestResult(
         TestMetrics metrics,
         AssertionCoverage coverage,
         Optional<VerdictBasis> basis,
-        boolean isReplayable) {
+        boolean isReplayable,
+        boolean isStrict) {
     private static final int MAX_LIKELY_CAUSES = 2;
 
     public TestResult {
-        observed = observed.stream()
-                .sorted(Comparator.comparing(Explanation::kind))
-                .toList();
         boolean isTraced = observed.stream().anyMatch(each -> each.kind() == Kind.TRACE);
         warnings = warnings.stream()
                 .map(warning -> isTraced ? LikelyCauses.asRemark(warning) : warning)
                 .distinct()
+                .toList();
+        if (verdict.isPresent()) {
+            observed = Consequences.addTo(observed, warnings, verdict.get().validity(), isStrict);
+        }
+        observed = observed.stream()
+                .sorted(Comparator.comparing(Explanation::kind))
                 .toList();
     }
 
@@ -82,6 +87,7 @@ public record TestResult(
                 TestMetrics.NONE,
                 AssertionCoverage.NONE,
                 Optional.empty(),
+                false,
                 false);
     }
 
@@ -93,10 +99,13 @@ public record TestResult(
         if (has(Kind.HANG) && anomalies().stream().allMatch(TestResult::isMissingResponse)) {
             return Status.HUNG;
         }
+        if (has(Kind.VIOLATION)) {
+            return Status.INVALID;
+        }
         return switch (validity()) {
             case INVALID -> Status.INVALID;
             case UNKNOWN -> Status.UNKNOWN;
-            case VALID -> has(Kind.MISSING_EVIDENCE) || has(Kind.MISSED_FAULT) ? Status.UNKNOWN : Status.VALID;
+            case VALID -> observedIn(Kind.MISSING_EVIDENCE, Kind.DOUBT).isEmpty() ? Status.VALID : Status.UNKNOWN;
         };
     }
 
@@ -108,9 +117,14 @@ public record TestResult(
         return status() == Status.VALID;
     }
 
-    /** Whether the test is valid, or would be valid if all requested faults had been tested. */
+    /** Whether the test is valid, or undecided only because it has shown too little. */
     public boolean hasFoundNothing() {
-        return validity() == Validity.VALID && observed.stream().allMatch(each -> each.kind() == Kind.MISSED_FAULT);
+        return validity() == Validity.VALID && observed.equals(observedIn(Kind.MISSED_FAULT, Kind.DOUBT));
+    }
+
+    /** Whether the test is valid, or would be valid if all requested faults had been tested. */
+    public boolean lacksOnlyFaults() {
+        return hasFoundNothing() && !has(Kind.DOUBT);
     }
 
     /** Whether the workload's checks accept the history, and nothing is wrong but that some kinds of ops may never have succeeded. */
@@ -223,7 +237,7 @@ public record TestResult(
         }
         List<Explanation> all = new ArrayList<>(observedIn(Kind.CRASH, Kind.VERDICT));
         List<Explanation> causes = new ArrayList<>(observedIn(Kind.CAUSE, Kind.CAUSE));
-        if (!hasFoundNothing() && verdict.isPresent()) {
+        if (!hasFoundNothing() && verdict.isPresent() && !has(Kind.VIOLATION)) {
             causes.addAll(
                     0,
                     LikelyCauses.of(
@@ -275,7 +289,7 @@ public record TestResult(
     /** The warning about a node that is most likely to explain a failure. */
     private Optional<Warning> mainWarning() {
         return warnings.stream()
-                .filter(warning -> warning.kind().compareTo(Warning.Kind.OTHER) < 0)
+                .filter(warning -> warning.kind().canExplainFailure())
                 .min(Comparator.comparing(Warning::kind));
     }
 
@@ -351,6 +365,14 @@ public record TestResult(
                 this,
                 set(TestResult::observed).to(allObserved),
                 set(TestResult::warnings).to(allWarnings));
+    }
+
+    /** The same result with more warnings after its own. */
+    public TestResult withWarnings(List<Warning> more) {
+        return copy(
+                this,
+                set(TestResult::warnings)
+                        .to(Stream.concat(warnings.stream(), more.stream()).toList()));
     }
 
     /** The same result, as if the harness had observed nothing beside the verdict. */

@@ -1,5 +1,6 @@
 package dev.glomers.bench.session;
 
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.bench.client.Client;
 import dev.glomers.bench.client.Clients;
 import dev.glomers.bench.nemesis.Fault;
@@ -99,7 +100,7 @@ record Cluster(
         }
         TestNode node = node(plan.nodes().get(0));
         if (node.running().filter(RunningNode::outlivesInputInChild).isPresent()) {
-            node.warn(Sentences.withHint(
+            node.warn(NodeProblem.Type.BLOCKS_MAELSTROM, Sentences.withHint(
                     "has started another process, and did not exit when its stdin was closed. Maelstrom kills only the first"
                             + " process, and can then wait forever for the output of the other one",
                     "in a script, write exec before the program that it starts, or exit at the end of stdin"));
@@ -217,7 +218,7 @@ record Cluster(
 
     @Override
     public void warn(String id, String text) {
-        warnings.accept(id, text);
+        warnings.accept(new Warning(Warning.Kind.ENVIRONMENT, id, text));
     }
 
     @Override

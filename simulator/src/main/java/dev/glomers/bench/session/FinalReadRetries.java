@@ -177,7 +177,7 @@ final class FinalReadRetries {
             return Optional.empty();
         }
         return Optional.of(new Warning(
-                Warning.Kind.REMARK,
+                Warning.Kind.SLOW_NODE,
                 "",
                 "The system needed between %s and %s after the last request or fault to settle, so the final reads were repeated %s."
                         .formatted(quietAt(2), quietAt(1), Plural.of(roundsNanos.size() - 1L, "time"))));

@@ -112,9 +112,9 @@ final class Findings {
         return recovery;
     }
 
-    /** Takes the messages of nodes that Maelstrom could run too. A scenario can duplicate messages without a fault. */
+    /** Takes the messages of nodes that Maelstrom could run too. */
     NetworkLog messageLog(EventLoop loop) {
-        if (!setup.wantsAllWarnings || !plan.hasProcesses() || plan.hasServers() || schedule.hasScenario()) {
+        if (!plan.hasProcesses() || plan.hasServers()) {
             return NetworkLog.NONE;
         }
         return new NetworkLog() {
@@ -162,6 +162,8 @@ final class Findings {
         History history = scene().history();
         recorder.checkingBegins(scene());
         List<Warning> all = new ArrayList<>(warnings.all());
+        all.addAll(messageWarnings.onInit());
+        all.addAll(HistoryWarnings.onResponses(history));
         if (setup.wantsAllWarnings) {
             all.addAll(LoggedErrors.of(loggedErrors(), Collections.emptySet(), evidence.areServers()));
             Set<String> blamed = blamedNodes(all);
@@ -201,7 +203,7 @@ final class Findings {
         List<Explanation> ofVerdict = new ArrayList<>();
         InterruptedWork.of(verdict, history, recentLogs).ifPresent(ofVerdict::add);
         recovery.explanation().ifPresent(ofVerdict::add);
-        verdict = new ResultsMap(plan, history, metrics(), all).addTo(verdict);
+        verdict = new ResultsMap(plan, history, metrics(), all.stream().distinct().toList()).addTo(verdict);
         verdict = nodes.addReportsTo(verdict);
         Optional<Sentences> mismatch = workload.client().get().mismatch();
         if (mismatch.isPresent() && restsOnFailedRequests(verdict)) {
@@ -276,7 +278,7 @@ final class Findings {
         List<String> functions = history.clientOps().map(Op::f).distinct().toList();
         if (functions.isEmpty()) {
             return Optional.of(
-                    new Warning(Warning.Kind.REMARK, "", "The scenario has no ops, so no response was checked."));
+                    new Warning(Warning.Kind.NOTE, "", "The scenario has no ops, so no response was checked."));
         }
         if (functions.size() > 1 || plan.workload().isOfMaelstrom()) {
             return Optional.empty();
@@ -284,7 +286,7 @@ final class Findings {
         return Optional.of(new CrashSafeChecker(workload.checker()).check(history))
                 .filter(ofWholeTest -> ofWholeTest.validity() == Validity.UNKNOWN)
                 .map(unknown -> new Warning(
-                        Warning.Kind.REMARK,
+                        Warning.Kind.NOTE,
                         "",
                         "The scenario has only " + functions.get(0) + " ops. "
                                 + Sentences.firstSentence(UnknownVerdict.explain(unknown))));
@@ -300,7 +302,7 @@ final class Findings {
     /** Names the errors and the timeouts that the checkers have accepted, unless something else tells of them. */
     private List<Warning> warningsAboutFailedOps(History history, List<Warning> known) {
         List<Warning> found = new ArrayList<>();
-        add(found, Warning.Kind.REMARK, errorReplies(history));
+        add(found, Warning.Kind.FAILED_REQUESTS, errorReplies(history));
         if (found.isEmpty()
                 && observed.isEmpty()
                 && workload.client().get().warnings().isEmpty()) {
@@ -374,7 +376,7 @@ final class Findings {
         Set<String> blamed = new TreeSet<>(evidence.muted());
         observed.forEach(explanation -> blamed.add(explanation.node()));
         known.stream()
-                .filter(warning -> warning.kind().compareTo(Warning.Kind.OTHER) < 0)
+                .filter(warning -> warning.kind().canExplainFailure())
                 .forEach(warning -> blamed.add(warning.node()));
         return blamed;
     }
@@ -391,14 +393,15 @@ final class Findings {
                         ? nodes.assertions().reached()
                         : nodes.assertions().reached().ofFaults(),
                 Optional.empty(),
-                isDeterministic && plan.clock() == Clock.VIRTUAL && wasIsolated());
+                isDeterministic && plan.clock() == Clock.VIRTUAL && wasIsolated(),
+                plan.strict());
         if (!result.isValid() || !plan.faultModel().isEarlier()) {
             return result;
         }
         String doubt =
                 "This test was saved under an earlier fault model, so its pass may not mean that the bug is fixed."
                         + " To confirm the test, run glomers keep on it with a program that has the bug.";
-        return result.with(List.of(), List.of(new Warning(Warning.Kind.REMARK, "", doubt)));
+        return result.with(List.of(), List.of(new Warning(Warning.Kind.NOTE, "", doubt)));
     }
 
     private TestMetrics metrics() {
@@ -413,15 +416,18 @@ final class Findings {
                 Warning.Kind.ISOLATION,
                 isolationWarnings(hasFailed).stream().map(Sentences::text).toList());
         all.addAll(warnings.lateness());
-        all.addAll(messageWarnings.in(scene()));
-        add(all, Warning.Kind.REMARK, workload.checker().warnings());
-        add(all, Warning.Kind.REMARK, workload.client().get().warnings());
-        add(all, Warning.Kind.REMARK, schedule.warnings());
+        // A scenario can duplicate messages without a fault.
+        if (!schedule.hasScenario()) {
+            all.addAll(messageWarnings.in(scene()));
+        }
+        add(all, Warning.Kind.NOTE, workload.checker().warnings());
+        add(all, Warning.Kind.NOTE, workload.client().get().warnings());
+        add(all, Warning.Kind.NOTE, schedule.warnings());
         add(all, Warning.Kind.DEFERRED_PAIRS, schedule.deferredPairs());
         if (!schedule.isScripted()) {
             add(all, Warning.Kind.IDLE_NODES, evidence.warnings());
         }
-        add(all, Warning.Kind.REMARK, HistoryWarnings.of(history));
+        all.addAll(HistoryWarnings.of(history));
         add(
                 all,
                 Warning.Kind.UNTESTED_FAULT,
@@ -436,7 +442,7 @@ final class Findings {
         }
         add(
                 all,
-                Warning.Kind.NODE_CPU,
+                Warning.Kind.BUSY_NODE,
                 NodeCpu.warning(nodes.cpu().busiestSecond()).stream().toList());
         return all;
     }

@@ -119,7 +119,7 @@ final class Hangs {
                                 + Suspects.running(stacks).sentences();
                 Sentences text = new Sentences(
                         seen.strip(), "", Sentences.more(remainingFault(), recorder.keepStacks(node, stacks)));
-                cluster.warnings().acceptAfterEnd(new Warning(Warning.Kind.HANG, node, text));
+                cluster.warnings().acceptAfterEnd(new Warning(Warning.Kind.SUSPECTED_HANG, node, text));
                 return;
             }
         }
@@ -141,7 +141,7 @@ final class Hangs {
         List<Hang> doubtful =
                 suspected.stream().filter(hang -> !stuck.contains(hang)).toList();
         for (List<Hang> alike : groups(doubtful)) {
-            cluster.warnings().acceptAfterEnd(new Warning(Warning.Kind.HANG, alike.get(0).node, describe(alike)));
+            cluster.warnings().acceptAfterEnd(new Warning(Warning.Kind.SUSPECTED_HANG, alike.get(0).node, describe(alike)));
         }
         List<Explanation> explanations = new ArrayList<>();
         for (List<Hang> alike : groups(stuck)) {

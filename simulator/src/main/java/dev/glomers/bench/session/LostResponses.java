@@ -26,7 +26,7 @@ final class LostResponses {
 
     /** The warnings that already tell of such requests. */
     private static final Set<Warning.Kind> EXPLAINING = EnumSet.of(
-            Warning.Kind.HANG,
+            Warning.Kind.SUSPECTED_HANG,
             Warning.Kind.MUTED,
             Warning.Kind.MISTAKE,
             Warning.Kind.UNANSWERED,
@@ -49,7 +49,7 @@ final class LostResponses {
         String text = lost.size() + " of " + Plural.of(requests, "request")
                 + " got no usable response, although the nemesis did nothing. The first one, " + first.f()
                 + " at index " + first.shownIndex() + ", ended " + FailedOps.outcome(first) + ".";
-        return Optional.of(new Warning(Warning.Kind.REMARK, "", text));
+        return Optional.of(new Warning(Warning.Kind.FAILED_REQUESTS, "", text));
     }
 
     /** Clients record a broken connection as a crash. The workload decides what a 5xx status means. */

@@ -88,12 +88,10 @@ final class NodeWarnings implements Consumer<Warning>, NodeProblem.Listener {
             problems.put(problem, now());
         }
         if (alike.isEmpty() && isLive) {
-            // A warning of the kind OTHER is only printed. The store gets the combined warning at the end.
-            show(
-                    new Warning(
-                            Warning.Kind.OTHER,
+            // A note is only printed. The store gets the combined warning at the end.
+            show(new Warning(Warning.Kind.NOTE,
                             problem.node(),
-                            problem.warning().advice()),
+                            problem.text()),
                     now());
         }
     }
@@ -114,14 +112,9 @@ final class NodeWarnings implements Consumer<Warning>, NodeProblem.Listener {
         return NodeProblem.groups(List.copyOf(problems.keySet()));
     }
 
-    /** Warns of a mistake that is of no further kind. */
-    void accept(String node, String sentence) {
-        accept(new Warning(Warning.Kind.OTHER, node, sentence));
-    }
-
     /** Adds a remark that is shown although the nodes have not become ready. */
     void explainStart(String sentences) {
-        aboutStart.add(new Warning(Warning.Kind.REMARK, "", sentences));
+        aboutStart.add(new Warning(Warning.Kind.NOTE, "", sentences));
     }
 
     void late(LateReply reply) {

@@ -108,7 +108,7 @@ public final class ServerErrors {
         }
         if (!early.isEmpty()) {
             warnings.add(new Warning(
-                    Warning.Kind.REMARK,
+                    Warning.Kind.FAILED_REQUESTS,
                     "",
                     Sentences.withHint(
                             Plural.of(early.size(), "request") + " got the status " + status(early.get(0))
@@ -183,7 +183,7 @@ public final class ServerErrors {
         } else {
             String fix =
                     "\nFix: correct the server. To let this fail the test, write server-errors: fail below workload.";
-            warnings.add(new Warning(Warning.Kind.REMARK, "", text + fix));
+            warnings.add(new Warning(Warning.Kind.FAILED_REQUESTS, "", text + fix));
         }
     }
 

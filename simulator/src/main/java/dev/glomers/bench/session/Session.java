@@ -232,10 +232,11 @@ public final class Session {
             warnings.accept(attempt.endless().orElseThrow().whyReal(recorder));
         } else if (attempt.endless().isPresent()) {
             String node = attempt.endless().get().node();
-            warnings.accept(
+            warnings.accept(new Warning(
+                    Warning.Kind.ENVIRONMENT,
                     node,
                     "Node " + node
-                            + " did not answer on the real clock either, so the test runs in virtual time again");
+                            + " did not answer on the real clock either, so the test runs in virtual time again"));
         }
         if (setup.wantsAllWarnings && !schedule.isScripted()) {
             for (Sentences weakness : plan.workload().selfTest().apply(plan.forWorkload(new Seed(plan.seed())))) {
@@ -311,9 +312,7 @@ public final class Session {
             }
             throw e;
         }
-        if (setup.wantsAllWarnings) {
-            run.cluster().warnIfMaelstromWouldHang();
-        }
+        run.cluster().warnIfMaelstromWouldHang();
         stopNodes(run);
         if (!isMeasured) {
             measure(run);
@@ -373,7 +372,7 @@ public final class Session {
         }
         // An application exchanges any number of packets with its database, without a request from a client.
         if (nodes.areTraced() && !plan.hasServers()) {
-            warnings.accept("", String.valueOf(storm.getMessage()));
+            warnings.accept(new Warning(Warning.Kind.SLOW_NODE, String.valueOf(storm.getMessage())));
         }
     }
 }

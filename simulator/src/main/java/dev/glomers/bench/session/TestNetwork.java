@@ -40,8 +40,7 @@ record TestNetwork(TestPlan plan, EventLoop loop, Schedule schedule) {
         network.onLateReply(warnings::late);
         boolean hasFaults = schedule.hasScenario() || !plan.faults().isEmpty();
         network.onMisfitReply(reply -> {
-            // A fault can make a node answer twice, and then not at all.
-            if (!hasFaults || !reply.isOfEarlierRequest()) {
+            if (reply.isMistake(hasFaults)) {
                 warnings.misfit(reply);
             }
         });

@@ -36,6 +36,6 @@ record UnsentRequests(OpRule rule, History history) {
         Sentences text = Sentences.withHint(
                 "The test never sent " + Enumeration.and(unsent) + ", so its verdict covers only the other requests",
                 "raise weight, rate or time-limit");
-        return Optional.of(new Warning(Warning.Kind.REMARK, "", text.text()));
+        return Optional.of(new Warning(Warning.Kind.FEW_RESULTS, "", text.text()));
     }
 }

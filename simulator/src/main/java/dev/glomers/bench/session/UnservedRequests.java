@@ -87,6 +87,6 @@ final class UnservedRequests {
         String text = "No " + String.join(" or ", unserved.keySet()) + " succeeded"
                 + (timeouts == 0 ? "" : " (" + timeouts + " of " + Plural.of(ops.size(), "op") + " timed out)")
                 + ". The scenario's faults may explain that, so this verdict only says that no response was wrong.";
-        return Optional.of(new Warning(Warning.Kind.REMARK, "", text));
+        return Optional.of(new Warning(Warning.Kind.FAILED_REQUESTS, "", text));
     }
 }

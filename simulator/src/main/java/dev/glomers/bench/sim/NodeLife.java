@@ -340,13 +340,13 @@ public final class NodeLife implements Receiver {
         whyMuted = mistake.advice();
         observed.wasMuted = true;
         observed.printedBadLine |= isBadLine;
-        report(NodeProblem.Type.MUTED, mistake.advice());
+        warn(NodeProblem.Type.MUTED, mistake.advice());
     }
 
     private void warnOfTrailingText(String text) {
         if (!observed.hasWarnedOfTrailingText) {
             observed.hasWarnedOfTrailingText = true;
-            report(
+            warn(
                     NodeProblem.Type.TRAILING_TEXT,
                     new Sentences(
                             "printed more than a message on one line, whose rest is ignored, as in Maelstrom",
@@ -369,19 +369,15 @@ public final class NodeLife implements Receiver {
     }
 
     /** Warns the user about this node: {@code slept too long}. */
-    public void warn(Sentences whatItDid) {
-        report(NodeProblem.Type.OTHER, whatItDid);
+    public void warn(NodeProblem.Type type, Sentences whatItDid) {
+        if (isCurrent) {
+            warnEvenAfterEnd(type, whatItDid);
+        }
     }
 
     /** Warns of something that the node did in this life, but that may only turn out to matter later. */
-    public void warnEvenAfterEnd(Sentences whatItDid) {
-        context.problems().report(new NodeProblem(NodeProblem.Type.OTHER, id, whatItDid));
-    }
-
-    private void report(NodeProblem.Type type, Sentences advice) {
-        if (isCurrent) {
-            context.problems().report(new NodeProblem(type, id, advice));
-        }
+    public void warnEvenAfterEnd(NodeProblem.Type type, Sentences whatItDid) {
+        context.problems().report(new NodeProblem(type, id, whatItDid));
     }
 
     /** Writes a line to the node's log. Can be called from any thread. */
@@ -408,12 +404,12 @@ public final class NodeLife implements Receiver {
                 client.exited(node.exitStatus());
             }
         } else if (observed.hasCorruptFile) {
-            warn(new Sentences(
+            warn(NodeProblem.Type.ODD_EXIT, new Sentences(
                     "exited after the nemesis had corrupted a file. That does not count as a crash",
                     "",
                     how.evidence()));
         } else if (!hasSeenDiskError) {
-            report(NodeProblem.Type.DIED, fitting(how.after("died with "), isServer));
+            warn(NodeProblem.Type.DIED, fitting(how.after("died with "), isServer));
         }
     }
 

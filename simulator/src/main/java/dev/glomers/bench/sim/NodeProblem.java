@@ -17,19 +17,25 @@ import java.util.Optional;
 public record NodeProblem(Type type, String node, Sentences advice) {
     public enum Type {
         MUTED(Kind.MUTED, "was muted: ", "were muted"),
-        LATE_REPLY(Kind.OTHER, "was late: ", "were late"),
+        LATE_REPLY(Kind.SLOW_NODE, "was late: ", "were late"),
         UNMATCHED_REPLY(Kind.MISTAKE, "", "sent replies that match no request"),
         UNANSWERED(Kind.UNANSWERED, "", "left requests unanswered"),
-        TRAILING_TEXT(Kind.OTHER, "", ""),
-        DIED(Kind.OTHER, "", "died"),
+        TIMEOUTS(Kind.TIMEOUTS, "", "left requests unanswered"),
+        TRAILING_TEXT(Kind.MISTAKE, "", ""),
+        DIED(Kind.NODE_EXIT, "", "died"),
         CRASHED(Kind.CRASH, "", "crashed"),
 
-        SLOW_INIT(Kind.OTHER, "", "started slowly"),
+        SLOW_INIT(Kind.SLOW_NODE, "", "started slowly"),
         SLOW_START(Kind.SLOW_START, "", "started too slowly"),
+        SECOND_INIT_OK(Kind.BREAKS_MAELSTROM, "", "answered init twice"),
         SECOND_REPLY(Kind.SECOND_REPLY, "", "answered a request twice"),
         ENDLESS_RETRY(Kind.ENDLESS_RETRY, "", "retried without end"),
-        RESTART_FAILED(Kind.OTHER, "was started again: ", "failed after a restart"),
-        OTHER(Kind.OTHER, "", "");
+        RESTART_FAILED(Kind.NODE_EXIT, "was started again: ", "failed after a restart"),
+        ODD_EXIT(Kind.NODE_EXIT, "", ""),
+        BLOCKS_MAELSTROM(Kind.BREAKS_MAELSTROM, "", ""),
+        MISPLACED_DATA(Kind.MISPLACED_DATA, "", ""),
+        NONDETERMINISM(Kind.NONDETERMINISM, "", ""),
+        ENVIRONMENT(Kind.ENVIRONMENT, "", "");
 
         private final Kind kind;
         /** The words between the name of a single node and the cause. */

@@ -206,9 +206,9 @@ public final class TestNode implements AskedNode {
                 OptionalInt status =
                         stopping.hasExited() ? OptionalInt.of(stopping.node().exitStatus()) : OptionalInt.empty();
                 if (status.isEmpty()) {
-                    warn(
-                            new Sentences(
-                                    "did not exit within " + Seconds.shown(gracePeriod.toNanos())
+                    warn(NodeProblem.Type.ODD_EXIT,
+                    new Sentences(
+                            "did not exit within " + Seconds.shown(gracePeriod.toNanos())
                                             + " of the stop signal, and had to be killed",
                                     "exit on that signal, or set the service's stop-signal, stop-grace-period or init-process"));
                 }
@@ -226,8 +226,8 @@ public final class TestNode implements AskedNode {
     }
 
     /** Warns the user about this node: {@code slept too long}. */
-    public void warn(Sentences whatItDid) {
-        context.problems().report(new NodeProblem(NodeProblem.Type.OTHER, id, whatItDid));
+    public void warn(NodeProblem.Type type, Sentences whatItDid) {
+        context.problems().report(new NodeProblem(type, id, whatItDid));
     }
 
     /** The current life's program. Empty before the first start, and after a kill. */
@@ -328,7 +328,7 @@ public final class TestNode implements AskedNode {
     public List<NodeFailure> stop() {
         int failures = failedRuns.getAndSet(0);
         if (failures >= FAILURES_OF_A_CRASH_LOOP) {
-            warn(Sentences.withHint(
+            warn(NodeProblem.Type.ODD_EXIT, Sentences.withHint(
                     "exited with an error " + failures + " times, and its restart policy started it again each time",
                     "read the node's log, since the test may have run without this service"));
         }

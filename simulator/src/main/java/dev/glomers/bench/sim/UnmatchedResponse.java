@@ -27,10 +27,11 @@ public record UnmatchedResponse(Message message, String type, long msgId) {
         return new NodeProblem(NodeProblem.Type.UNMATCHED_REPLY, message.src(), advice);
     }
 
-    /** Whether it would fit an earlier request of the client. */
-    public boolean isOfEarlierRequest() {
+    /** A fault can make a correct node answer an earlier request twice, and the present one not at all. */
+    public boolean isMistake(boolean hasFaults) {
         OptionalLong found = message.inReplyTo();
-        return found.isPresent() && found.getAsLong() > 0 && found.getAsLong() < msgId;
+        boolean isOfEarlierRequest = found.isPresent() && found.getAsLong() > 0 && found.getAsLong() < msgId;
+        return !hasFaults || !isOfEarlierRequest;
     }
 
     /** How to correct a reply with this number in {@code in_reply_to}; null if there is none. */

@@ -1,5 +1,6 @@
 package dev.glomers.runner.archive;
 
+import dev.glomers.checkers.text.Warning;
 import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 
@@ -143,7 +144,7 @@ public record CellRecord(
         return status == CellStatus.NOT_RUN
                 || hasEngineFailed()
                 || (isLost() && !engine.equals(RunManifest.IMPORTED))
-                || warnings.stream().anyMatch(warning -> warning.kind() == CellWarning.Kind.UNFINISHED_SEARCH);
+                || warnings.stream().anyMatch(warning -> warning.kind() == Warning.Kind.UNFINISHED_SEARCH);
     }
 
     private boolean isLost() {
@@ -227,7 +228,7 @@ public record CellRecord(
         return name.isEmpty() ? id : name;
     }
 
-    public List<String> warnings(CellWarning.Kind kind) {
+    public List<String> warnings(Warning.Kind kind) {
         return warnings.stream()
                 .filter(warning -> warning.kind() == kind)
                 .map(CellWarning::text)
@@ -244,8 +245,8 @@ public record CellRecord(
 
     /** The kind of each warning. In cell.json, {@code warnings} has only the texts. */
     @JsonProperty("warningKinds")
-    List<CellWarning.Kind> warningKinds() {
-        return warnings.stream().map(CellWarning::kind).toList();
+    List<String> warningKinds() {
+        return warnings.stream().map(warning -> warning.kind().label()).toList();
     }
 
     public @Nullable Double metric(Metric metric) {
@@ -269,7 +270,7 @@ public record CellRecord(
         if (json.path("warnings") instanceof ArrayNode texts) {
             ArrayNode warnings = json.putArray("warnings");
             for (int i = 0; i < texts.size(); i++) {
-                String kind = json.path("warningKinds").path(i).stringValue(CellWarning.Kind.OTHER.label());
+                String kind = json.path("warningKinds").path(i).stringValue(Warning.Kind.NOTE.label());
                 warnings.addObject().put("text", texts.path(i).asString()).put("kind", kind);
             }
         }

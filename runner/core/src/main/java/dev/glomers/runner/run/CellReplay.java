@@ -1,9 +1,9 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.bench.session.divergence.ComparisonText;
 import dev.glomers.bench.session.divergence.ReplayComparison;
 import dev.glomers.runner.archive.CellRecord.ExpectationResult;
-import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.ReplayRecord;
 import dev.glomers.runner.archive.results.CellResult;
@@ -40,9 +40,9 @@ record CellReplay(Optional<ReplayComparison> comparison, boolean isRequired, Opt
 
     private CellResult addTo(CellResult result) {
         if (whyUnfinished.isPresent()) {
-            return result.with(CellWarning.other(whyUnfinished.get()));
+            return result.with(new Warning(Warning.Kind.NOTE, whyUnfinished.get()));
         }
-        return hasDiffered() ? result.with(new CellWarning(CellWarning.Kind.NONDETERMINISM, describe())) : result;
+        return hasDiffered() ? result.with(new Warning(Warning.Kind.NONDETERMINISM, describe())) : result;
     }
 
     Grading addTo(Grading grading) {

@@ -196,7 +196,7 @@ record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
         Strictness.of(tries.best().test().grading(), CellTask.isVirtual(test.cell(), context.engine()))
                 .flatMap(reason -> reason.warningFor(tries.best().test().task()))
                 .ifPresent(remarks::add);
-        tries.remark().map(CellWarning::other).ifPresent(remarks::add);
+        tries.remark().map(CellWarning::note).ifPresent(remarks::add);
         return test.withGrading(replay.addTo(test.grading()))
                 .toRecord(context.engine(), tries.count(), remarks)
                 .withBasis(searched.basis())

@@ -1,5 +1,6 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.hunt.FaultSeeds;
 import dev.glomers.bench.input.PreparedTest;
@@ -17,7 +18,6 @@ import dev.glomers.checkers.picture.Operation;
 import dev.glomers.checkers.text.Sentences;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
-import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.NodeStorage;
@@ -100,7 +100,7 @@ record CellTry(CellRecord record, GradedTest test, AttemptQuality quality, Strin
         return isolation
                 .afterFailure()
                 .filter(hint -> hasFailed)
-                .map(hint -> result.with(CellWarning.other(hint.text())))
+                .map(hint -> result.with(new Warning(Warning.Kind.ISOLATION, hint.text())))
                 .orElse(result);
     }
 
@@ -132,7 +132,7 @@ record CellTry(CellRecord record, GradedTest test, AttemptQuality quality, Strin
                 && plan.faults().script().isEmpty();
         if (!isDrawn
                 || graded.result().status() != CellStatus.UNKNOWN
-                || !test.hasFoundNothing()
+                || !test.lacksOnlyFaults()
                 || graded.grading().failure().isFailure()
                 || hasUnansweredRequests(test)) {
             return List.of();

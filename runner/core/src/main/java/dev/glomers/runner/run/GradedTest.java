@@ -41,7 +41,7 @@ record GradedTest(
         CellResult result = grading.result();
         OptionalInt exitCode = outcome.harnessExitCode();
         Set<CellWarning> warnings = new LinkedHashSet<>();
-        cell.warnings().forEach(warning -> warnings.add(CellWarning.other(warning)));
+        cell.warnings().forEach(warning -> warnings.add(CellWarning.note(warning)));
         warnings.addAll(result.warnings());
         warnings.addAll(remarks);
         return new CellRecord(

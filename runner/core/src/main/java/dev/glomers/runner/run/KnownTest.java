@@ -1,5 +1,6 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.checkers.text.Warning;
 import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 
@@ -97,12 +98,12 @@ record KnownTest(String record, Grounds grounds, Files files) {
         List<String> misses = new Misses(cell.expectations(), results, stored.status(), stored::metrics)
                 .sentences(any -> Optional.empty(), grounds.costs());
         List<CellWarning> warnings = new ArrayList<>();
-        cell.warnings().forEach(text -> warnings.add(CellWarning.other(text)));
+        cell.warnings().forEach(text -> warnings.add(CellWarning.note(text)));
         stored.warnings()
                 .forEach(warning -> warnings.add(
                         new CellWarning(warning.kind(), warning.text().replace(files.denseTest(), denseTest))));
         if (missesLimit && !grounds.limitWarning().isEmpty()) {
-            warnings.add(new CellWarning(CellWarning.Kind.STRICTER, grounds.limitWarning()));
+            warnings.add(new CellWarning(Warning.Kind.STRICTER, grounds.limitWarning()));
         }
         return copy(
                 stored.withWarnings(warnings),

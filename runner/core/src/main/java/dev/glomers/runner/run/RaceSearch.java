@@ -1,5 +1,7 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.checkers.AnomalyKind;
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.bench.check.evidence.VerdictBasis;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.StoredPlan;
@@ -32,8 +34,8 @@ import java.util.function.Supplier;
 
 /**
  * Runs the tests of {@link ChallengeRaces} for a cell that is valid, even if it has missed a limit. Such a test fails the
- * cell only if it passes without preemptions, since no challenge asks for its rate. Its files then replace the cell's. Any
- * other failure is a warning.
+ * cell if it passes without preemptions, or if a response was wrong. Its files then replace the cell's. Any other failure is a
+ * remark, since no challenge asks for that rate.
  * The search ends with its {@link RaceBudget}, but a failure that it has found is always followed up. If one of its
  * tests reaches the timeout, the cell has timed out.
  */
@@ -115,7 +117,7 @@ final class RaceSearch {
             Duration spent = (given.map(SearchBudget::isCpuTime).orElse(true) ? searchCpuTime : elapsed).get();
             Double limit = given.map(time -> seconds(time.time())).orElse(null);
             context.events().accept(new RunEvent.RaceSearchEnded(cell.id(), seconds(spent), limit, preemptions));
-            return failed.isPresent() ? followUp(failed.get()) : result(own, Optional.empty());
+            return failed.isPresent() ? followUp(failed.get()) : withWarning(own, Optional.empty());
         } catch (Unfinished e) {
             CellResult last = e.test.result();
             return last.status() == CellStatus.TIMED_OUT
@@ -132,15 +134,15 @@ final class RaceSearch {
     }
 
     private Result unfinished(String why) {
-        return withWarning(own, Optional.of(new CellWarning(CellWarning.Kind.UNFINISHED_SEARCH, why)));
+        return withWarning(own, Optional.of(new CellWarning(Warning.Kind.UNFINISHED_SEARCH, why)));
     }
 
     private long ownMessages() {
         return own.result().metrics().getOrDefault(Metric.MESSAGES.label(), 0.0).longValue();
     }
 
-    private Result result(GradedTest test, Optional<String> warning) {
-        return withWarning(test, warning.map(CellWarning::other));
+    private Result withRemarkOnLoad(String text) {
+        return withWarning(own, Optional.of(new CellWarning(Warning.Kind.HIGHER_LOAD, text)));
     }
 
     private Result withWarning(GradedTest test, Optional<CellWarning> warning) {
@@ -208,17 +210,29 @@ final class RaceSearch {
 
     /** Finds out whether the preemptions have caused a failure, and keeps the files that show it. */
     private Result followUp(GradedTest failed) throws IOException, InterruptedException, Unfinished {
-        GradedTest control = rerun(failed, false, endOf(failed), work.resolve("control"));
+        Path ofControl = work.resolve("control");
+        GradedTest control = rerun(failed, false, endOf(failed), ofControl);
+        if (hasWrongResponse(control)) {
+            return withWarning(keepRace(control, ofControl), Strictness.HIGHER_LOAD.warningFor(own.task()));
+        }
         if (control.grading().failure().isFailure()) {
-            return result(own, Optional.of(keepOtherFailure(control, failed)));
+            return withRemarkOnLoad(keepOtherFailure(control, failed));
         }
         GradedTest stored = storeOf(failed);
         if (!stored.grading().failure().isFailure()) {
-            return result(own, Optional.of(ChallengeRaces.notReproduced(failed.grading())));
+            Warning doubt = new Warning(Warning.Kind.UNCONFIRMED_FAILURE, ChallengeRaces.notReproduced(failed.grading()));
+            Grading undecided = Grading.of(cell, own.result().with(doubt), Optional.empty());
+            return withWarning(own.withGrading(undecided), Optional.empty());
         }
-        return control.grading().hasPassed()
-                ? withWarning(keepRace(stored), Strictness.RACE.warningFor(own.task()))
-                : result(own, Optional.of(keepOtherFailure(stored, stored)));
+        return control.grading().hasPassed() || hasWrongResponse(stored)
+                ? withWarning(keepRace(stored, work), Strictness.RACE.warningFor(own.task()))
+                : withRemarkOnLoad(keepOtherFailure(stored, stored));
+    }
+
+    /** Too much load can keep correct nodes from answering or converging, but it excuses no wrong response. */
+    private static boolean hasWrongResponse(GradedTest test) {
+        return test.result().test().anomalies().stream()
+                .anyMatch(anomaly -> anomaly.kind().category() == AnomalyKind.Category.SAFETY);
     }
 
     /** Runs a failed test again with a store. It ends soon after its first anomaly, unless it then passes. */
@@ -274,7 +288,7 @@ final class RaceSearch {
     }
 
     /** Replaces the cell's files by those of the test with the race, and returns that test as the cell's. */
-    private GradedTest keepRace(GradedTest failed) throws IOException {
+    private GradedTest keepRace(GradedTest failed, Path ofFailed) throws IOException {
         Path directory = context.directoryOf(cell);
         Path aside = Files.createDirectories(RunWriter.ownTestFolder(directory));
         for (String name : WatchedTest.KEPT_FILES) {
@@ -285,7 +299,7 @@ final class RaceSearch {
         StoredPlan.moved(aside.resolve("store"));
         hasKeptRace = true;
         new WatchedTest(failed.outcome(), Optional.empty(), Optional.empty())
-                .keepFiles(work.resolve("console.txt"), directory);
+                .keepFiles(ofFailed.resolve("console.txt"), directory);
         Grading grading = ChallengeRaces.grade(cell, own.result(), failed.result());
         return new GradedTest(cell, failed.task(), failed.outcome(), failed.start(), failed.duration(), grading);
     }

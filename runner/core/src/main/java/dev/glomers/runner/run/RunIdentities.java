@@ -75,7 +75,7 @@ public final class RunIdentities {
         identity.writeIn(Archive.cellFolder(directory, cell.id()), manifest);
         return changedFile(identity)
                 .map(name ->
-                        CellWarning.other(name + " has changed during the run, so its tests had different nodes."));
+                        CellWarning.note(name + " has changed during the run, so its tests had different nodes."));
     }
 
     /** Writes the files that one of the {@link ReferenceBuilds} has left. */

@@ -29,6 +29,9 @@ public enum Strictness {
     STOPPED_NODES("Maelstrom takes each timeout for an indeterminate operation, even if the node never answers again"),
     UNTESTED_FAULT("Maelstrom accepts a test whose fault never took effect, which says nothing about that fault"),
     NODE_REPORT("Maelstrom ignores the failed assertions and data races that a node reports"),
+    PROTOCOL("Maelstrom skips a malformed or unmatched response, and takes its operation for indeterminate"),
+    DOUBT("Maelstrom's checkers ask only whether a response was wrong, and not how much the test has shown"),
+    HIGHER_LOAD("Maelstrom runs only the challenge's own test, whose load did not show this anomaly"),
     LIMIT("Maelstrom only prints messages and latencies, and leaves it to you to compare them with the limits"),
     MANY_HOPS(
             "Each request to a service takes about 0.4 ms in virtual time, and less on a fast machine. The nodes made so many that"
@@ -62,13 +65,16 @@ public enum Strictness {
             case INVALID ->
                 test.failsOnlyStrictChecks()
                         ? Optional.of(STRICT_CHECK)
-                        : Optional.of(NODE_REPORT).filter(any -> hasReportOfNode(test));
+                        : Optional.of(NODE_REPORT)
+                                .filter(any -> hasReportOfNode(test))
+                                .or(() -> Optional.of(PROTOCOL).filter(any -> violatesOnlyProtocol(test)));
             case UNKNOWN ->
                 test.evidence().gaps().stream()
                         .map(EvidenceGap::kind)
                         .max(Comparator.naturalOrder())
                         .map(Strictness::of)
-                        .or(() -> test.first(Explanation.Kind.MISSED_FAULT).map(any -> UNTESTED_FAULT));
+                        .or(() -> test.first(Explanation.Kind.MISSED_FAULT).map(any -> UNTESTED_FAULT))
+                        .or(() -> test.first(Explanation.Kind.DOUBT).map(any -> DOUBT));
             case CRASHED -> Optional.empty();
         };
     }
@@ -97,6 +103,11 @@ public enum Strictness {
         return isLate && waitedNanos > 0 && requests * roundTripNanos >= waitedNanos;
     }
 
+    private static boolean violatesOnlyProtocol(TestResult test) {
+        return test.first(Explanation.Kind.VIOLATION).isPresent()
+                && test.warnings().stream().noneMatch(warning -> warning.kind() == Warning.Kind.BREAKS_MAELSTROM);
+    }
+
     private static boolean hasReportOfNode(TestResult test) {
         return test.anomalies().stream()
                 .map(Anomaly::kind)
@@ -116,6 +127,6 @@ public enum Strictness {
     /** Empty unless a user could run the same program and options on the plain Maelstrom. */
     public Optional<CellWarning> warningFor(PreparedTest test) {
         return MaelstromCommand.forRelease(test)
-                .map(any -> new CellWarning(CellWarning.Kind.STRICTER, "Glomers is stricter here. " + why + "."));
+                .map(any -> new CellWarning(Warning.Kind.STRICTER, "Glomers is stricter here. " + why + "."));
     }
 }

@@ -14,7 +14,6 @@ import dev.glomers.bench.session.output.UnfinishedTest;
 import dev.glomers.checkers.text.Warning;
 import dev.glomers.runner.archive.CellDirectory;
 import dev.glomers.runner.archive.CellStatus;
-import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.archive.results.HarnessFailure;
@@ -175,9 +174,9 @@ public record WatchedTest(HarnessOutcome outcome, Optional<MachineLoad> conditio
             measurements.put(Metric.DISTURBED, load.disturbedShare());
         }
         boolean hasWarning =
-                result.warnings().stream().anyMatch(warning -> warning.kind() == CellWarning.Kind.BUSY_MACHINE);
-        List<CellWarning> warnings = load.isDisturbed() && !hasWarning
-                ? List.of(new CellWarning(CellWarning.Kind.BUSY_MACHINE, load.describe()))
+                result.warnings().stream().anyMatch(warning -> warning.kind() == Warning.Kind.BUSY_MACHINE);
+        List<Warning> warnings = load.isDisturbed() && !hasWarning
+                ? List.of(new Warning(Warning.Kind.BUSY_MACHINE, load.describe()))
                 : List.of();
         return result.with(measurements, warnings);
     }
@@ -189,9 +188,6 @@ public record WatchedTest(HarnessOutcome outcome, Optional<MachineLoad> conditio
         if (ops != null && ops > 0 && test.nodeSeconds() > 0) {
             measurements.put(Metric.CPU_PER_OP, test.nodeSeconds() * 1000 / ops);
         }
-        List<CellWarning> warnings = test.warnings(cell.number(TestOption.TIME_LIMIT)).stream()
-                .map(warning -> new CellWarning(CellResult.kind(warning), warning.text()))
-                .toList();
-        return result.with(measurements, warnings);
+        return result.with(measurements, test.warnings(cell.number(TestOption.TIME_LIMIT)));
     }
 }

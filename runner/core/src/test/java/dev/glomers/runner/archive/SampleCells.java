@@ -1,5 +1,6 @@
 package dev.glomers.runner.archive;
 
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.runner.archive.CellRecord.ExpectationResult;
 import dev.glomers.runner.archive.RunManifest.PlannedCell;
 import dev.glomers.runner.archive.RunManifest.PublishedRecord;
@@ -97,10 +98,10 @@ public final class SampleCells {
     }
 
     public SampleCells warned(String warning) {
-        return warned(CellWarning.Kind.OTHER, warning);
+        return warned(Warning.Kind.NOTE, warning);
     }
 
-    public SampleCells warned(CellWarning.Kind kind, String warning) {
+    public SampleCells warned(Warning.Kind kind, String warning) {
         warnings.add(new CellWarning(kind, warning));
         return this;
     }

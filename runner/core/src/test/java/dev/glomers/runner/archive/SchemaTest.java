@@ -1,5 +1,6 @@
 package dev.glomers.runner.archive;
 
+import dev.glomers.checkers.text.Warning;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -101,12 +102,12 @@ final class SchemaTest {
     @Test
     void theKindsOfWarningsAreStoredAndThoseOfEarlierVersionsAreFound() throws IOException {
         Path run = runOf(SampleCells.cell("a")
-                .warned(CellWarning.Kind.BUSY_MACHINE, "the machine was busy with other things for 4 of 5 s")
-                .warned(CellWarning.Kind.OTHER_VERDICT, "Our checkers come to another verdict (bench 1.0.0): invalid.")
-                .warned(CellWarning.Kind.NOT_JUDGED, "Our checkers did not judge this test: there is no history.")
+                .warned(Warning.Kind.BUSY_MACHINE, "the machine was busy with other things for 4 of 5 s")
+                .warned(Warning.Kind.OTHER_VERDICT, "Our checkers come to another verdict (bench 1.0.0): invalid.")
+                .warned(Warning.Kind.NOT_JUDGED, "Our checkers did not judge this test: there is no history.")
                 .warned("Node n0 was muted."));
         Run written = Archive.read(run);
-        assertEquals(List.of("Node n0 was muted."), written.cells().get(0).warnings(CellWarning.Kind.OTHER));
+        assertEquals(List.of("Node n0 was muted."), written.cells().get(0).warnings(Warning.Kind.NOTE));
 
         edit(run.resolve("cells/a/cell.json"), "\"warningKinds\" :", "\"lost\" :");
         assertEquals(
@@ -114,7 +115,7 @@ final class SchemaTest {
                 Archive.read(run)
                         .cells()
                         .get(0)
-                        .warnings(CellWarning.Kind.OTHER)
+                        .warnings(Warning.Kind.NOTE)
                         .size());
 
         edit(run.resolve("cells/a/cell.json"), "\"schema\" : 2", "\"schema\" : 1");

@@ -59,7 +59,6 @@ final class GradingTest {
                 Optional.empty(),
                 new NodeLogs(Optional.empty()),
                 () -> new TreeMap<>(figures),
-                List.of(),
                 Optional.empty());
     }
 

@@ -9,7 +9,7 @@ import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
-import dev.glomers.runner.archive.CellWarning.Kind;
+import dev.glomers.checkers.text.Warning.Kind;
 import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.summary.SummaryTable;

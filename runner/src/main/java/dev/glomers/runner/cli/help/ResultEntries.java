@@ -1,12 +1,12 @@
 package dev.glomers.runner.cli.help;
 
 import dev.glomers.runner.archive.Outcome;
+import dev.glomers.checkers.text.Warning;
 import static dev.glomers.runner.cli.help.Markup.item;
 import static dev.glomers.runner.cli.help.Markup.paragraph;
 
 import dev.glomers.checkers.text.WordTable;
 import dev.glomers.runner.archive.CellStatus;
-import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Labeled;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.query.ArchiveIndex;
@@ -39,7 +39,8 @@ public final class ResultEntries {
         Stream.of(Metric.values()).forEach(metric -> entries.add(ofMetric(metric)));
         entries.addAll(described(STATUSES, "statuses.txt", CellStatus.values()));
         entries.addAll(described(OUTCOMES, "outcomes.txt", Outcome.values()));
-        entries.addAll(described(WARNINGS, "warnings.txt", CellWarning.Kind.values()));
+        Map<String, String> warnings = WordTable.read(ResultEntries.class, "warnings.txt");
+        Stream.of(Warning.Kind.values()).forEach(kind -> entries.add(ofWarning(kind, warnings)));
         VIEW.matcher(WordTable.text(ArchiveIndex.class, "views.sql"))
                 .results()
                 .forEach(view -> entries.add(ofView(view)));
@@ -68,6 +69,16 @@ public final class ResultEntries {
                 .map(name -> section.entry(
                         name, Objects.requireNonNull(texts.get(name), resource + " needs a line for " + name)))
                 .toList();
+    }
+
+    private static HelpEntry ofWarning(Warning.Kind kind, Map<String, String> texts) {
+        String text = Objects.requireNonNull(texts.get(kind.label()), "warnings.txt needs a line for " + kind.label());
+        String consequence = switch (kind.consequence()) {
+            case FAILURE -> "The test fails.";
+            case UNDECIDED -> "The test does not pass.";
+            case REMARK -> "This changes no result.";
+        };
+        return WARNINGS.entry(kind.label(), text + " " + consequence);
     }
 
     private static HelpEntry ofView(MatchResult view) {

@@ -1,6 +1,7 @@
 package dev.glomers.runner.cli.summary;
 
 import dev.glomers.runner.report.RunConclusion;
+import dev.glomers.checkers.text.Warning;
 import static dev.glomers.runner.support.TextTable.text;
 import static java.util.stream.Collectors.toSet;
 
@@ -387,9 +388,9 @@ public record RunScreen(Terminal terminal, Run run) {
     /** Without those about the machine, the workload and Maelstrom, which are printed once for all cells. */
     public static List<String> ownWarnings(CellRecord cell) {
         return cell.otherWarnings().stream()
-                .filter(warning -> warning.kind() != CellWarning.Kind.BUSY_MACHINE)
-                .filter(warning -> warning.kind() != CellWarning.Kind.WEAK_WORKLOAD)
-                .filter(warning -> warning.kind() != CellWarning.Kind.STRICTER)
+                .filter(warning -> warning.kind() != Warning.Kind.BUSY_MACHINE)
+                .filter(warning -> warning.kind() != Warning.Kind.WEAK_WORKLOAD)
+                .filter(warning -> warning.kind() != Warning.Kind.STRICTER)
                 .map(CellWarning::text)
                 .toList();
     }
@@ -398,7 +399,7 @@ public record RunScreen(Terminal terminal, Run run) {
     private void printStrictness() {
         List<Map.Entry<String, CellRecord>> reasons = run.cells().stream()
                 .flatMap(cell ->
-                        cell.warnings(CellWarning.Kind.STRICTER).stream().map(text -> Map.entry(text, cell)))
+                        cell.warnings(Warning.Kind.STRICTER).stream().map(text -> Map.entry(text, cell)))
                 .toList();
         CellGroup.by(reasons, Map.Entry::getKey).forEach((text, alike) -> {
             List<String> tests =
@@ -410,7 +411,7 @@ public record RunScreen(Terminal terminal, Run run) {
     private void printLoad() {
         // A crashed test has no latencies, and its explanation mentions the machine if that was the cause.
         long disturbed = count(cell -> cell.status() != CellStatus.CRASHED
-                && !cell.warnings(CellWarning.Kind.BUSY_MACHINE).isEmpty());
+                && !cell.warnings(Warning.Kind.BUSY_MACHINE).isEmpty());
         if (disturbed > 0) {
             String text = "the machine was busy with other things during %s of %s, so their latencies and rates may be"
                     + " worse than the nodes' own: run them again on a quiet machine; the report says by how much";

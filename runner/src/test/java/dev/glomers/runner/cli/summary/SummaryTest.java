@@ -1,12 +1,12 @@
 package dev.glomers.runner.cli.summary;
 
+import dev.glomers.checkers.text.Warning;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellStatus;
-import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.SampleCells;
@@ -149,7 +149,7 @@ final class SummaryTest {
         List<SampleCells> cells = Stream.of("3a", "3b")
                 .map(name -> SampleCells.cell(name)
                         .expectValid()
-                        .warned(CellWarning.Kind.BUSY_MACHINE, busy)
+                        .warned(Warning.Kind.BUSY_MACHINE, busy)
                         .ended(CellStatus.INVALID, 1, "Of what was acknowledged, 17 elements were lost: 1, 2, 3, ..."))
                 .toList();
         Path run = SampleRuns.write(Archive.open(folder), "trial", "Does it hold?", cells, 2);

@@ -163,12 +163,13 @@ public final class TestScreen implements TestProgress {
     }
 
     /** Jepsen's closing lines, which scripts look for, and three of our own for tests that Jepsen would not fail. */
-    private static String closingLine(TestResult result, Validity validity) {
+    private static String closingLine(TestResult result, Validity ofCheckers) {
+        Validity validity = result.status() == Status.INVALID ? Validity.INVALID : ofCheckers;
         if (validity != Validity.INVALID && result.status() == Status.HUNG) {
             return "No errors found, but a node hangs. (ﾉಥ益ಥ）ﾉ ┻━┻";
         }
         if (validity == Validity.VALID && !result.isValid()) {
-            return result.hasFoundNothing()
+            return result.lacksOnlyFaults()
                     ? "No errors found, but a fault never affected a node. ಠ~ಠ"
                     : "No errors found, but the test is inconclusive. ಠ~ಠ";
         }

@@ -84,6 +84,6 @@ public final class UndoneTasks {
 
     private static Warning warning(Sentences advice) {
         return new Warning(
-                Warning.Kind.UNCHECKED_ANOMALY, "", advice.withEvidence("Maelstrom's checker accepts this."));
+                Warning.Kind.UNDONE_TASK, "", advice.withEvidence("Maelstrom's checker accepts this."));
     }
 }

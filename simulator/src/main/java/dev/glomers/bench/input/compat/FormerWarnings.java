@@ -23,7 +23,7 @@ public final class FormerWarnings {
                     Kind.MISTAKE,
                     Pattern.compile(
                             "Node (\\S+) (?:answered \\S+ \\S+ with(?:out)? in_reply_to|broke its assertion ).*")),
-            new Sentence(Kind.OTHER, Pattern.compile("Node (\\S+) filled its log: .*")));
+            new Sentence(Kind.ENVIRONMENT, Pattern.compile("Node (\\S+) filled its log: .*")));
 
     private FormerWarnings() {}
 

@@ -1,5 +1,6 @@
 package dev.glomers.bench.process.tracer;
 
+import dev.glomers.bench.sim.NodeProblem;
 import dev.glomers.bench.process.os.OneCore;
 import dev.glomers.bench.process.os.ProcessFamily;
 import dev.glomers.bench.process.os.TemporaryDirectory;
@@ -140,7 +141,7 @@ public record TracedProgram(
             command.addAll(volumes.prepare(
                     life.id(),
                     new TestVolumes.NodeDirectories(storage, ownStorage, machine.directory()),
-                    life::warnEvenAfterEnd));
+                    advice -> life.warnEvenAfterEnd(NodeProblem.Type.ENVIRONMENT, advice)));
             command.addAll(onMachine.words(ownStorage));
             environment.put("HOME", user.home());
             environment.put("HOSTNAME", machine.hostName());

@@ -25,7 +25,7 @@ public record FinishedTest(
     /** The same test with more notes, which are also warnings of its result. */
     public FinishedTest withNotes(List<String> notes) {
         List<Warning> warnings = notes.stream()
-                .map(note -> new Warning(Warning.Kind.REMARK, "", note))
+                .map(note -> new Warning(Warning.Kind.NOTE, "", note))
                 .toList();
         return new FinishedTest(request.withNotes(notes), result.with(List.of(), warnings), store, replay);
     }

@@ -43,7 +43,7 @@ final class NodeLogFile {
         bytes += text.length + 1;
         if (bytes > MAX_BYTES) {
             String end = "more than " + (MAX_BYTES >> 20) + " MiB were written to stderr, and the rest is not kept";
-            Warning warning = new Warning(Warning.Kind.OTHER, id, "Node " + id + " filled its log: " + end);
+            Warning warning = new Warning(Warning.Kind.ENVIRONMENT, id, "Node " + id + " filled its log: " + end);
             onFull.accept(warning);
             write(("The log ends here: " + end).getBytes(StandardCharsets.UTF_8));
             return;

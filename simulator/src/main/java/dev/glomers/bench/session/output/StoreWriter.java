@@ -132,7 +132,7 @@ final class StoreWriter implements SessionObserver, AutoCloseable {
     @Override
     public void show(Warning warning, String at) {
         progress.warned(warning, at);
-        if (warning.kind() != Warning.Kind.OTHER) {
+        if (warning.kind() != Warning.Kind.NOTE) {
             attempt().logs.keep(warning);
         }
     }
@@ -197,7 +197,7 @@ final class StoreWriter implements SessionObserver, AutoCloseable {
     FinishedTest finish(TestResult result) throws IOException {
         attempt().logs.closeNodeLogs();
         List<Warning> own = new ArrayList<>(fullLogs);
-        request.notes().forEach(note -> own.add(new Warning(Warning.Kind.REMARK, "", note)));
+        request.notes().forEach(note -> own.add(new Warning(Warning.Kind.NOTE, "", note)));
         return new FinishedTest(
                 request, attempt().analysis.finish(result.with(List.of(), own)), store, Optional.empty());
     }

@@ -87,9 +87,15 @@ final class TestAnalysis {
             return endedEarly(result);
         }
         TestResult whole = detail == StoreDetail.FOR_HUNT ? result : withPictures(result);
-        whole.warnings().stream()
-                .filter(warning -> warning.kind().compareTo(Warning.Kind.ISOLATION) >= 0)
-                .forEach(warning -> logs.warn(warning.text()));
+        for (Warning warning : whole.warnings()) {
+            if (warning.kind().isAboutWholeTest()) {
+                logs.warn(warning.text());
+            }
+            // A reader of the store must draw the same consequences.
+            if (warning.kind().consequence() != Warning.Consequence.REMARK && !logs.kept().contains(warning)) {
+                logs.keep(warning);
+            }
+        }
         store.write(whole.verdict().orElseThrow());
         logs.info("Analysis complete");
         if (!whole.isValid()) {
@@ -115,7 +121,7 @@ final class TestAnalysis {
         logs.warn(CrashReport.of(result.earlyEnd().orElseThrow(), store, Path.of("")));
         for (Warning warning : result.warnings()) {
             if (warning.kind() == Warning.Kind.ISOLATION) {
-                logs.keep(new Warning(Warning.Kind.OTHER, "", warning.advice()));
+                logs.keep(warning);
                 logs.warn(warning.text());
             } else if (warning.kind() == Warning.Kind.REAL_CLOCK && !logs.kept().contains(warning)) {
                 logs.keep(warning);

@@ -22,9 +22,7 @@ public record UnfinishedTest(TestPlan plan, Store store, List<Warning> events, O
     public TestResult result() {
         List<Warning> warnings = new ArrayList<>(events);
         // A complete history may show why its analysis did not end.
-        for (String text : history.map(HistoryWarnings::of).orElse(List.of())) {
-            warnings.add(new Warning(Warning.Kind.REMARK, "", text));
-        }
+        history.map(HistoryWarnings::of).ifPresent(warnings::addAll);
         return TestResult.unchecked(history.map(ops -> TestScene.of(plan, ops)), warnings);
     }
 }

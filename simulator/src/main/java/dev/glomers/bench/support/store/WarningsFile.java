@@ -15,10 +15,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * {@code warnings.edn}, for programs. Each warning about a node has a line with a map, which is there even if the test
@@ -33,7 +31,7 @@ public final class WarningsFile {
         Sentences advice = warning.advice();
         String line = Edn.write(Edn.map(
                 "kind",
-                label(warning.kind()),
+                Keyword.of(warning.kind().label()),
                 "node",
                 warning.node(),
                 "cause",
@@ -55,10 +53,7 @@ public final class WarningsFile {
         try (Reader in = new InputStreamReader(StoreFile.open(file.get()), StandardCharsets.UTF_8)) {
             Edn.readAll(in, NAME).forEachRemaining(line -> {
                 if (line instanceof Map<?, ?> map && map.get(Keyword.of("kind")) instanceof Keyword name) {
-                    Warning.Kind kind = Stream.of(Warning.Kind.values())
-                            .filter(each -> label(each).equals(name))
-                            .findFirst()
-                            .orElse(Warning.Kind.OTHER); // of a later version
+                    Warning.Kind kind = Warning.Kind.labeled(name.name());
                     boolean isGuess = map.containsKey(Keyword.of("hint"));
                     Sentences advice = new Sentences(
                             text(map, "cause"), text(map, isGuess ? "hint" : "fix"), text(map, "evidence"), isGuess);
@@ -69,10 +64,6 @@ public final class WarningsFile {
             // Use the part that was read.
         }
         return Optional.of(warnings);
-    }
-
-    private static Keyword label(Warning.Kind kind) {
-        return Keyword.of(kind.name().toLowerCase(Locale.ROOT).replace('_', '-'));
     }
 
     private static String text(Map<?, ?> map, String key) {

@@ -62,6 +62,13 @@ public final class Schema1 {
             ArrayNode kinds = cell.putArray("warningKinds");
             cell.path("warnings").forEach(warning -> kinds.add(kindOfWarning(warning.stringValue(""))));
         }
+        if (cell.path("warningKinds") instanceof ArrayNode kinds) {
+            for (int i = 0; i < kinds.size(); i++) {
+                if (kinds.path(i).stringValue("").equals("other")) {
+                    kinds.set(i, "note");
+                }
+            }
+        }
         // Up to version 1.7.0, a record did not say why its test was unknown. The simulator's results.edn has the gaps
         // in the evidence, but Maelstrom's does not, so such a test of Maelstrom stays undecided.
         if (text(cell, "status").equals("unknown") && !cell.hasNonNull("areNodesToBlame")) {
@@ -78,7 +85,7 @@ public final class Schema1 {
         if (warning.startsWith("Our checkers come to another verdict")) {
             return "other-verdict";
         }
-        return warning.startsWith("Our checkers did not judge this test: ") ? "not-judged" : "other";
+        return warning.startsWith("Our checkers did not judge this test: ") ? "not-judged" : "note";
     }
 
     /** Migrates {@code detail.json}. */

@@ -11,7 +11,6 @@ import dev.glomers.runner.archive.CellDetail;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Metric;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,7 +20,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * A {@link TestResult} in the form in which a cell records it, with what only the runner can know. It formats the
@@ -29,7 +27,6 @@ import java.util.stream.Stream;
  *
  * @param harnessFailure if present, the test has no result of its own, and {@code test} has only what was seen until then
  * @param lazyMetrics searches judge thousands of tests, and rarely need their metrics
- * @param added the runner's own warnings
  * @param stated the verdict in the results.edn of a harness in another process, before any rule of ours
  */
 public record CellResult(
@@ -37,7 +34,6 @@ public record CellResult(
         Optional<HarnessFailure> harnessFailure,
         NodeLogs logs,
         Supplier<SortedMap<String, Double>> lazyMetrics,
-        List<CellWarning> added,
         Optional<Validity> stated) {
     /** For a test whose logs are not needed, or that ran in memory. */
     public static CellResult of(TestResult test) {
@@ -46,7 +42,7 @@ public record CellResult(
 
     public static CellResult of(TestResult test, NodeLogs logs) {
         return new CellResult(
-                test, Optional.empty(), logs, new Lazy<>(() -> MetricsReader.of(test)), List.of(), Optional.empty());
+                test, Optional.empty(), logs, new Lazy<>(() -> MetricsReader.of(test)), Optional.empty());
     }
 
     /** For a test that left nothing. */
@@ -80,22 +76,10 @@ public record CellResult(
     }
 
     public List<CellWarning> warnings() {
-        Stream<CellWarning> ofTest =
-                test.warnings().stream().map(warning -> new CellWarning(kind(warning), inCell(warning)));
-        return Stream.concat(ofTest, added.stream()).distinct().toList();
-    }
-
-    public static CellWarning.Kind kind(Warning warning) {
-        return switch (warning.kind()) {
-            case BUSY_MACHINE -> CellWarning.Kind.BUSY_MACHINE;
-            case WEAK_WORKLOAD -> CellWarning.Kind.WEAK_WORKLOAD;
-            case NODE_CPU -> CellWarning.Kind.BUSY_NODE;
-            case SLOW_START -> CellWarning.Kind.SLOW_START;
-            case SECOND_REPLY -> CellWarning.Kind.SECOND_REPLY;
-            case ENDLESS_RETRY -> CellWarning.Kind.ENDLESS_RETRY;
-            case UNTESTED_FAULT -> CellWarning.Kind.UNTESTED_FAULT;
-            default -> CellWarning.Kind.OTHER;
-        };
+        return test.warnings().stream()
+                .map(warning -> new CellWarning(warning.kind(), inCell(warning)))
+                .distinct()
+                .toList();
     }
 
     /** Names the node's log after a text about a crash or an error in that log, and says what muting means. */
@@ -156,22 +140,21 @@ public record CellResult(
     }
 
     public CellResult with(HarnessFailure failure) {
-        return new CellResult(test, Optional.of(failure), logs, lazyMetrics, added, stated);
+        return new CellResult(test, Optional.of(failure), logs, lazyMetrics, stated);
     }
 
     public CellResult withStated(Optional<Validity> verdict) {
-        return new CellResult(test, harnessFailure, logs, lazyMetrics, added, verdict);
+        return new CellResult(test, harnessFailure, logs, lazyMetrics, verdict);
     }
 
-    public CellResult with(CellWarning warning) {
+    /** The same result with a warning of the runner, and with its consequence. */
+    public CellResult with(Warning warning) {
         return with(Map.of(), List.of(warning));
     }
 
-    public CellResult with(Map<Metric, Double> measurements, List<CellWarning> warnings) {
+    public CellResult with(Map<Metric, Double> measurements, List<Warning> warnings) {
         SortedMap<String, Double> all = new TreeMap<>(metrics());
         measurements.forEach((metric, measurement) -> all.put(metric.label(), measurement));
-        List<CellWarning> allWarnings = new ArrayList<>(added);
-        allWarnings.addAll(warnings);
-        return new CellResult(test, harnessFailure, logs, () -> all, allWarnings, stated);
+        return new CellResult(test.withWarnings(warnings), harnessFailure, logs, () -> all, stated);
     }
 }

@@ -1,5 +1,6 @@
 package dev.glomers.runner.engine.store;
 
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.bench.check.MemoryErrors;
 import dev.glomers.bench.jepsen.Recheck;
 import dev.glomers.bench.support.Version;
@@ -8,8 +9,7 @@ import dev.glomers.checkers.edn.EdnException;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.runner.archive.CellStatus;
-import dev.glomers.runner.archive.CellWarning;
-import dev.glomers.runner.archive.CellWarning.Kind;
+import dev.glomers.checkers.text.Warning.Kind;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.archive.results.HarnessFailure;
 import java.io.IOException;
@@ -90,14 +90,14 @@ public final class SecondOpinion {
         Validity theirs = result.test().verdict().orElseThrow().validity();
         return ours.get().verdict().validity() == theirs
                 ? result
-                : result.with(new CellWarning(
+                : result.with(new Warning(
                         Kind.OTHER_VERDICT,
                         "Glomers' checkers reach a different verdict (" + JUDGE + "): " + describe(ours.get())
                                 + " The engine said " + said(theirs) + "."));
     }
 
     private static CellResult notJudged(CellResult result, String why) {
-        return result.with(new CellWarning(Kind.NOT_JUDGED, "No verdict from Glomers' checkers: " + why + "."));
+        return result.with(new Warning(Kind.NOT_JUDGED, "No verdict from Glomers' checkers: " + why + "."));
     }
 
     private static String describe(Recheck ours) throws IOException {

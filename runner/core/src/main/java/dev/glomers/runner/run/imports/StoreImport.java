@@ -2,6 +2,7 @@ package dev.glomers.runner.run.imports;
 
 import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.jepsen.TestContext;
+import dev.glomers.checkers.text.Warning;
 import static dev.glomers.runner.experiment.Cell.idOf;
 
 import dev.glomers.bench.check.StoredHistory;
@@ -201,7 +202,7 @@ public record StoreImport(String experiment, List<Cell> cells, List<String> left
         String id = cell.planned().id();
         Path directory = writer.cellDirectory(id);
         List<CellWarning> warnings = new ArrayList<>();
-        copy(cell.store().folder(), directory).map(CellWarning::other).ifPresent(warnings::add);
+        copy(cell.store().folder(), directory).map(CellWarning::note).ifPresent(warnings::add);
         Path store = directory.resolve("store");
         StoreReader reader = new StoreReader(Optional.of(store), store.resolve("console.txt"), TestContext.IMPORTED);
         CellResult result = judged(store, reader);
@@ -214,7 +215,7 @@ public record StoreImport(String experiment, List<Cell> cells, List<String> left
             addFiles(store, ofLog.get());
             reader = new StoreReader(Optional.of(store), store.resolve("console.txt"));
             String whose = "The test left only its log, so this is the verdict of glomers check on the ops in it.";
-            result = reader.left().with(CellWarning.other(whose)).withStated(Optional.empty());
+            result = reader.left().with(new Warning(Warning.Kind.NOTE, whose)).withStated(Optional.empty());
         }
         if (reader.history().isPresent()) {
             StorePictures.add(store, reader.history());
@@ -303,7 +304,7 @@ public record StoreImport(String experiment, List<Cell> cells, List<String> left
             return SecondOpinion.beside(result, Optional.of(store));
         } catch (RuntimeException e) {
             // Import the other stores.
-            return result.with(CellWarning.other(
+            return result.with(new Warning(Warning.Kind.NOT_JUDGED,
                     "Glomers' checkers (version " + Version.number() + ") failed on this history: " + e));
         }
     }

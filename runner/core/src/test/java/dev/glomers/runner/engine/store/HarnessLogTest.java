@@ -1,5 +1,6 @@
 package dev.glomers.runner.engine.store;
 
+import dev.glomers.checkers.text.Warning;
 import static dev.glomers.runner.archive.CellWarning.texts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -145,7 +146,7 @@ final class HarnessLogTest {
                 "{:valid? true, :bench {:machine {:warning-index 1}, :warnings [\"One.\" \"Two.\"]}}");
 
         assertEquals(
-                List.of(CellWarning.other("One."), new CellWarning(CellWarning.Kind.BUSY_MACHINE, "Two.")),
+                List.of(CellWarning.note("One."), new CellWarning(Warning.Kind.BUSY_MACHINE, "Two.")),
                 new StoreReader(Optional.of(folder), folder.resolve("console.txt"))
                         .left()
                         .warnings());

@@ -85,7 +85,7 @@ public record HuntTestResult(
 
     /** Whether the test has evidence only because the writes that never succeeded in it are rare. */
     boolean lacksRareWrites() {
-        return hasPassed() && !grading.hasPassed() && !grading.result().test().hasFoundNothing();
+        return hasPassed() && !grading.hasPassed() && !grading.result().test().lacksOnlyFaults();
     }
 
     /** Those of all failures of the test; empty if it did not fail. */

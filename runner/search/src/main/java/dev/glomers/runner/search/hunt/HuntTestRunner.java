@@ -282,7 +282,7 @@ public record HuntTestRunner(
                 : Optional.empty();
         if (hasPassed && !ReplayRecord.hasDiffered(replay.orElse(null))) {
             boolean hasEvidence = grading.hasPassed()
-                    || result.test().hasFoundNothing()
+                    || result.test().lacksOnlyFaults()
                     || RareWrites.areAllThatLacks(planned.test().plan(), result.test());
             return new HuntTestResult(
                     planned, grading, reached, evidence(result, hasEvidence), Optional.empty(), cpu, output);
