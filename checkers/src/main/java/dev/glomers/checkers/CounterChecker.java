@@ -31,8 +31,8 @@ public record CounterChecker(boolean isStrict) implements Checker {
     public static final AnomalyKind WRONG_SUM = new AnomalyKind(
                     "wrong-sum", "A final read of a counter is not a possible sum of the additions.")
             .in(AnomalyKind.Category.CONVERGENCE);
-    public static final AnomalyKind IMPOSSIBLE_READ =
-            new AnomalyKind("impossible-read", "A read of a counter is no sum of the additions that had begun by then.");
+    public static final AnomalyKind IMPOSSIBLE_READ = new AnomalyKind(
+            "impossible-read", "A read of a counter is no sum of the additions that had begun by then.");
 
     public CounterChecker() {
         this(false);
@@ -62,7 +62,8 @@ public record CounterChecker(boolean isStrict) implements Checker {
                 "final-reads", EdnList.copyOf(reads.stream().map(Op::value).toList()),
                 "acceptable", acceptable.toEdn());
         // Reads on the way to a wrong sum show the same mistake, which keeps the name that it has on Maelstrom.
-        List<CounterBounds.Violation> impossible = isStrict && wrong.isEmpty() ? CounterBounds.violations(history) : List.of();
+        List<CounterBounds.Violation> impossible =
+                isStrict && wrong.isEmpty() ? CounterBounds.violations(history) : List.of();
         if (isStrict) {
             results.put(
                     Keyword.of("impossible-reads"),

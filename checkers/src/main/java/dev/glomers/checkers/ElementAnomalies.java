@@ -38,13 +38,15 @@ public record ElementAnomalies(History history) {
                 SetChecker.UNEXPECTED_VALUE,
                 elements,
                 element -> new Finding(
-                        OpText.value(element) + " was read, but nobody had added it" + (isSent(element) ? " yet." : "."),
+                        OpText.value(element) + " was read, but nobody had added it"
+                                + (isSent(element) ? " yet." : "."),
                         "",
                         oks(op -> contains(op, element))));
     }
 
     private boolean isSent(@Nullable Object element) {
-        return element != null && history.clientOps().anyMatch(op -> op.type() == OpType.INVOKE && element.equals(op.value()));
+        return element != null
+                && history.clientOps().anyMatch(op -> op.type() == OpType.INVOKE && element.equals(op.value()));
     }
 
     /** Elements that one read returned more than once. */

@@ -27,7 +27,6 @@ public final class EmptyReads {
     private static final Pattern NOT_FOUND =
             Pattern.compile("(?is)key-does-not-exist|no.?such.?key|(key.?|^\\W*)not.?found");
 
-
     private static final List<String> READS = List.of("read", "get");
     private static final List<String> WRITES = List.of("write", "cas", "put", "append");
 

@@ -1,10 +1,10 @@
 package dev.glomers.checkers;
 
-import java.util.List;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.FaultKind;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;

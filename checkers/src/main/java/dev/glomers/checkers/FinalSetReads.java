@@ -1,15 +1,15 @@
 package dev.glomers.checkers;
 
 import dev.glomers.checkers.ElementTimelines.Outcome;
-import java.util.ArrayList;
-import java.util.Collection;
 import dev.glomers.checkers.history.History;
-import java.util.LinkedHashSet;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The reads of a set after its nodes have had time to agree. Each of them must show every element that was known before it
@@ -32,7 +32,8 @@ final class FinalSetReads {
     }
 
     private static List<Op> invocations(History history, boolean mayLackMarks) {
-        List<Op> all = history.clientOps().filter(op -> op.type() == OpType.INVOKE).toList();
+        List<Op> all =
+                history.clientOps().filter(op -> op.type() == OpType.INVOKE).toList();
         if (!mayLackMarks || all.stream().anyMatch(Op::isFinal)) {
             return all.stream().filter(Op::isFinal).toList();
         }

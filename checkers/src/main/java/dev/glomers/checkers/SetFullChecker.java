@@ -159,7 +159,9 @@ public record SetFullChecker(String addFunction, boolean isStrict, boolean judge
     /** The elements that a read shows more often than clients have added them, each with the most times. */
     private Map<@Nullable Object, Long> repeated(History history) {
         Map<@Nullable Object, Long> adds = new LinkedHashMap<>();
-        history.clientOps().filter(op -> op.isInvocation(addFunction)).forEach(op -> adds.merge(op.value(), 1L, Long::sum));
+        history.clientOps()
+                .filter(op -> op.isInvocation(addFunction))
+                .forEach(op -> adds.merge(op.value(), 1L, Long::sum));
         Map<@Nullable Object, Long> repeated =
                 new LinkedHashMap<>(RepeatedElements.of(history).times());
         repeated.entrySet().removeIf(each -> each.getValue() <= adds.getOrDefault(each.getKey(), 0L));

@@ -1,14 +1,15 @@
 package dev.glomers.checkers;
 
-import java.nio.file.Files;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.HistoryFile;
 import java.io.IOException;
-import java.util.List;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
+import java.util.List;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import org.junit.jupiter.api.io.TempDir;
 
 class FinalSetReadsTest {
     private static final Checker OF_MAELSTROM = SetFullChecker.ofMaelstrom("add");

@@ -1,6 +1,5 @@
 package dev.glomers.checkers;
 
-import dev.glomers.checkers.history.History;
 import static dev.glomers.checkers.HistoryNotation.history;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -8,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
+import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.warning.UncheckedAnomalies;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -207,6 +207,7 @@ class SetFullCheckerTest {
     @Test
     void strictlyAnElementThatWasAddedTwiceMayBeShownTwice() {
         History history = history("0: |-add 1-| |-add 1-| |-read => [1 1]-|");
-        assertEquals(Validity.VALID, SetFullChecker.of("add").strict().check(history).validity());
+        assertEquals(
+                Validity.VALID, SetFullChecker.of("add").strict().check(history).validity());
     }
 }

@@ -1,6 +1,5 @@
 package dev.glomers.bench.cli;
 
-import java.util.Map;
 import dev.glomers.bench.cli.common.CheckFlags;
 import dev.glomers.bench.input.InvalidTestException;
 import dev.glomers.bench.input.OptionFlags;
@@ -15,6 +14,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -2,6 +2,7 @@ package dev.glomers.bench.regression;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.SavedTests;
 import dev.glomers.bench.plan.Launch;

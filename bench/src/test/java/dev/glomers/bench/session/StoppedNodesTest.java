@@ -1,14 +1,14 @@
 package dev.glomers.bench.session;
 
-import java.util.function.BiPredicate;
-import java.time.Duration;
-import dev.glomers.wire.Json;
-import dev.glomers.node.Protocol;
-import dev.glomers.bench.simulation.Simulation;
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.glomers.bench.simulation.Outcome;
+import dev.glomers.bench.simulation.Simulation;
+import dev.glomers.node.Protocol;
+import dev.glomers.wire.Json;
+import java.time.Duration;
+import java.util.function.BiPredicate;
+import org.junit.jupiter.api.Test;
 
 class StoppedNodesTest {
     private static final long CHANGE_NANOS = Duration.ofSeconds(2).toNanos();
@@ -33,7 +33,8 @@ class StoppedNodesTest {
 
     @Test
     void aNodeThatStopsForGoodDoesNotPassInAWorkloadWithoutFinalReads() {
-        assertEquals(Status.UNKNOWN, run((id, isLate) -> id.equals("n0") || !isLate).status());
+        assertEquals(
+                Status.UNKNOWN, run((id, isLate) -> id.equals("n0") || !isLate).status());
     }
 
     @Test

@@ -8,9 +8,9 @@ import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.checkers.text.Warning;
 import dev.glomers.checkers.text.Warning.Kind;
-import dev.glomers.checkers.text.UnitFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -107,8 +107,10 @@ public final class HistoryWarnings {
         long ok = history.clientOps().filter(op -> op.type() == OpType.OK).count();
         return ok == 0 || ok * FEW > asked
                 ? Optional.empty()
-                : Optional.of(new Warning(Kind.FEW_RESULTS, "Only " + ok + " of " + Plural.of(asked, "op")
-                        + " succeeded, so the verdict says very little."));
+                : Optional.of(new Warning(
+                        Kind.FEW_RESULTS,
+                        "Only " + ok + " of " + Plural.of(asked, "op")
+                                + " succeeded, so the verdict says very little."));
     }
 
     /** Reports replies to transactions that have other steps than the request. */

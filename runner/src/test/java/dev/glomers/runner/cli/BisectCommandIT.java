@@ -1,6 +1,5 @@
 package dev.glomers.runner.cli;
 
-import java.nio.file.StandardCopyOption;
 import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -12,6 +11,7 @@ import dev.glomers.runner.experiment.Git;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package dev.glomers.runner.cli;
 
-import dev.glomers.checkers.text.Warning;
 import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.needs.Need;
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;

@@ -1,12 +1,12 @@
 package dev.glomers.runner.cli;
 
-import dev.glomers.checkers.text.Warning;
 import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
@@ -111,7 +111,8 @@ final class OneOutcomeTest {
         assertEquals(List.of(label), query("select outcome from cells where cell = 'b'"));
         assertEquals(List.of(label.equals("passed") ? "2" : "1"), query("select " + label + " from runs"));
         assertTrue(glomers("query", "--format=csv").out().contains(",b,b," + label + ","));
-        JsonNode tests = ArchiveAsJson.MAPPER.readTree(glomers("query", "--format=json").out());
+        JsonNode tests =
+                ArchiveAsJson.MAPPER.readTree(glomers("query", "--format=json").out());
         assertEquals(label, tests.path(1).path("outcome").asString());
     }
 

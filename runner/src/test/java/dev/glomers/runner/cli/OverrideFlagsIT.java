@@ -1,12 +1,12 @@
 package dev.glomers.runner.cli;
 
-import dev.glomers.runner.archive.Outcome;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.cli.common.ProcessArguments;
 import dev.glomers.runner.report.command.RerunCommands;

@@ -1,20 +1,20 @@
 package dev.glomers.runner.cli;
 
-import dev.glomers.runner.archive.CellRecord;
-import dev.glomers.runner.archive.CellStatus;
-import java.util.stream.Collectors;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.Path;
-import java.util.Set;
-import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.cli.common.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -95,7 +95,9 @@ final class StoppedTestsTest {
             assertEquals(CellStatus.UNKNOWN, cell.status(), cell::toString);
             assertEquals(Outcome.UNDECIDED, cell.outcome());
             assertTrue(cell.explanation().startsWith("The test was stopped"), cell::toString);
-            assertEquals(Set.of("ops", "ok-count", "fail-count", "info-count"), cell.metrics().keySet());
+            assertEquals(
+                    Set.of("ops", "ok-count", "fail-count", "info-count"),
+                    cell.metrics().keySet());
             assertEquals(0.0, cell.metrics().get("info-count"));
             assertEquals(List.of(), cell.faultEffects());
         }
@@ -127,7 +129,8 @@ final class StoppedTestsTest {
 
     @Test
     void aLineThatWasCutProvesNothing() throws IOException {
-        String ids = ops("0 :invoke :generate nil", "0 :ok :generate 1", "0 :invoke :generate nil", "0 :ok :generate 12");
+        String ids =
+                ops("0 :invoke :generate nil", "0 :ok :generate 1", "0 :invoke :generate nil", "0 :ok :generate 12");
 
         assertChecked(ExitCode.NOT_JUDGED, "cut short", store("unique-ids", ids.substring(0, ids.length() - 2)));
     }
@@ -144,7 +147,14 @@ final class StoppedTestsTest {
                 List.of(CellStatus.VALID, CellStatus.INVALID),
                 cells.stream().map(CellRecord::status).toList());
         assertEquals(
-                Set.of("ops", "ok-count", "fail-count", "info-count", "ok-fraction", "info-fraction", "served-fraction"),
+                Set.of(
+                        "ops",
+                        "ok-count",
+                        "fail-count",
+                        "info-count",
+                        "ok-fraction",
+                        "info-fraction",
+                        "served-fraction"),
                 cells.get(0).metrics().keySet());
     }
 

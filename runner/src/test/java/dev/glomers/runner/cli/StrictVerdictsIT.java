@@ -1,24 +1,24 @@
 package dev.glomers.runner.cli;
 
-import dev.glomers.runner.archive.Archive;
-import java.util.ArrayList;
-import org.junit.jupiter.api.BeforeEach;
-import dev.glomers.runner.archive.CellRecord;
-import dev.glomers.runner.archive.CellStatus;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import dev.glomers.bench.needs.Need;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
+import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static dev.glomers.bench.needs.Need.needs;
 
+import dev.glomers.bench.needs.Need;
+import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.CellStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Broken nodes that Maelstrom's checkers accept do not pass, unless the user asks for Maelstrom's verdict. */
@@ -120,11 +120,13 @@ class StrictVerdictsIT {
 
     @Test
     void aPowerFailureThatCannotReachTheDataTestsNothing() throws IOException {
-        Path node = Files.copy(NODES.resolve("unsynced.py"), folder.resolve("node.py"), StandardCopyOption.COPY_ATTRIBUTES);
+        Path node =
+                Files.copy(NODES.resolve("unsynced.py"), folder.resolve("node.py"), StandardCopyOption.COPY_ATTRIBUTES);
         Files.createDirectory(folder.resolve("data"));
 
         Printed printed = test(
-                node, "broadcast --node-count 1 --rate 20 --time-limit 10 --nemesis power-failure --nemesis-interval 1");
+                node,
+                "broadcast --node-count 1 --rate 20 --time-limit 10 --nemesis power-failure --nemesis-interval 1");
 
         assertEnds(4, printed, "The fault power-failure had no effect", "data/log");
     }

@@ -1,10 +1,10 @@
 package dev.glomers.runner.cli;
 
-import dev.glomers.checkers.text.Warning;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import java.io.IOException;

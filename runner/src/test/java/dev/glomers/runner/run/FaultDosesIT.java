@@ -38,7 +38,8 @@ final class FaultDosesIT {
 
     private Run run(String experiment) throws IOException {
         Path file = Files.writeString(folder.resolve("doses.yaml"), "question: What do faults do?\n" + experiment);
-        screen = glomers("run", file.toString(), "--no-shrink", "--summary=" + folder.resolve("summary.md")).replaceAll("\\s+", " ");
+        screen = glomers("run", file.toString(), "--no-shrink", "--summary=" + folder.resolve("summary.md"))
+                .replaceAll("\\s+", " ");
         return Archive.read(Archive.open(folder.resolve("results")).runs().get(0));
     }
 

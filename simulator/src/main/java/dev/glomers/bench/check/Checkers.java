@@ -1,11 +1,11 @@
 package dev.glomers.bench.check;
 
-import dev.glomers.checkers.CheckerWrapper;
 import dev.glomers.bench.workload.Workload;
 import dev.glomers.bench.workload.WorkloadFactory;
 import dev.glomers.bench.workload.WorkloadOptions;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.Checker;
+import dev.glomers.checkers.CheckerWrapper;
 import dev.glomers.checkers.Checks;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;

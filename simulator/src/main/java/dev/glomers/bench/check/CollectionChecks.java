@@ -1,6 +1,5 @@
 package dev.glomers.bench.check;
 
-import java.util.function.UnaryOperator;
 import static dev.glomers.checkers.workload.Requirements.acknowledged;
 import static dev.glomers.checkers.workload.Requirements.changedFrom;
 import static dev.glomers.checkers.workload.Requirements.finalOpIfSent;
@@ -22,6 +21,7 @@ import dev.glomers.checkers.workload.LastReadsChecker;
 import dev.glomers.checkers.workload.ValueTypes;
 import dev.glomers.checkers.workload.Views;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** The checks of sets and logs, whose reads return all elements. */
 final class CollectionChecks {

@@ -1,30 +1,30 @@
 package dev.glomers.bench.check;
 
-import dev.glomers.checkers.edn.Edn;
 import dev.glomers.bench.explain.UnknownVerdict;
-import dev.glomers.checkers.history.LocalOps;
-import dev.glomers.checkers.Anomaly;
-import java.util.ArrayList;
-import dev.glomers.checkers.Checker;
-import dev.glomers.checkers.Checks;
-import dev.glomers.checkers.elle.ConsistencyModels;
-import dev.glomers.checkers.Explained;
-import dev.glomers.checkers.edn.Keyword;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import dev.glomers.checkers.history.OpType;
-import java.util.Optional;
-import dev.glomers.checkers.text.Plural;
-import dev.glomers.checkers.StatsChecker;
 import dev.glomers.bench.workload.Workload;
 import dev.glomers.bench.workload.WorkloadFactory;
 import dev.glomers.bench.workload.WorkloadOptions;
 import dev.glomers.bench.workload.Workloads;
+import dev.glomers.checkers.Anomaly;
+import dev.glomers.checkers.Checker;
+import dev.glomers.checkers.Checks;
+import dev.glomers.checkers.Explained;
+import dev.glomers.checkers.StatsChecker;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
+import dev.glomers.checkers.edn.Edn;
+import dev.glomers.checkers.edn.Keyword;
+import dev.glomers.checkers.elle.ConsistencyModels;
 import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.history.LocalOps;
 import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.text.Plural;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +56,8 @@ public record Cutoff(String reason) {
 
     private static List<Op> openRequests(History history) {
         return history.clientOps()
-                .filter(op -> op.type() == OpType.INVOKE && history.completion(op).isEmpty())
+                .filter(op ->
+                        op.type() == OpType.INVOKE && history.completion(op).isEmpty())
                 .toList();
     }
 
@@ -132,7 +133,8 @@ public record Cutoff(String reason) {
         if (proven.isEmpty()) {
             // The ops may not fit the checker at all.
             boolean hasThrown = Edn.at(verdict.results(), Checks.WORKLOAD, "error") instanceof Map;
-            String rest = hasThrown ? UnknownVerdict.explain(verdict) : "Its ops prove no violation, but that is no pass.";
+            String rest =
+                    hasThrown ? UnknownVerdict.explain(verdict) : "Its ops prove no violation, but that is no pass.";
             return Verdict.unknown(reason + " " + rest);
         }
         Anomaly first = proven.get(0);

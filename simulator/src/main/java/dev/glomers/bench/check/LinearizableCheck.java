@@ -91,8 +91,10 @@ final class LinearizableCheck {
         }
         Checker checker = FailureSentences.linearizable(LINEARIZABLE.judge(settings));
         if (!seesEachWrite) {
-            // A request that this check does not see may delete a key, so it has no strict variant that rejects empty reads.
-            CheckSettings lenient = new CheckSettings(settings.values(), settings.common().withoutStrictChecks());
+            // A request that this check does not see may delete a key, so it has no strict variant that rejects empty
+            // reads.
+            CheckSettings lenient =
+                    new CheckSettings(settings.values(), settings.common().withoutStrictChecks());
             checker = FailureSentences.linearizable(LINEARIZABLE.judge(lenient))::check;
         }
         return model.evidence.apply(Guarantee.of(checker, hasKeys ? Keys.TOGETHER : Keys.NONE));

@@ -1,6 +1,5 @@
 package dev.glomers.bench.check;
 
-import java.util.function.Consumer;
 import dev.glomers.bench.explain.Cost;
 import dev.glomers.bench.explain.causes.Costs;
 import dev.glomers.bench.explain.causes.MessageCauses;
@@ -42,6 +41,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 

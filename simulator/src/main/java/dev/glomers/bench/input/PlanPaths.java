@@ -54,7 +54,8 @@ final class PlanPaths {
             paths.expect(WorkloadFiles.file(source).stream().toList());
         }
         convert(plan, path -> currentFile(paths.path(path)).toString(), paths::text);
-        Optional<String> workload = WorkloadFiles.file(plan.at("/workload/source").stringValue(""));
+        Optional<String> workload =
+                WorkloadFiles.file(plan.at("/workload/source").stringValue(""));
         PlanMigration.restoreJars(plan, workload.map(Path::of), paths::text);
     }
 

@@ -1,12 +1,12 @@
 package dev.glomers.bench.input;
 
-import java.nio.file.Path;
 import dev.glomers.bench.plan.DatedInputs;
 import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.StartDate;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.scenario.Scenario;
+import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +40,8 @@ public final class ScenarioDate {
                     .asString("");
         }
         List<String> flags =
-                ScenarioFormat.currentFlags(scenario.flags(), scenario.name(), ScenarioFile.textOf(scenario), Path.of(""))
+                ScenarioFormat.currentFlags(
+                                scenario.flags(), scenario.name(), ScenarioFile.textOf(scenario), Path.of(""))
                         .stream()
                         .takeWhile(word -> !word.equals("--"))
                         .toList();

@@ -195,7 +195,10 @@ public final class TestFlags {
 
     /** Whether a plan or a scenario has the settings of the test. */
     private boolean isSaved(Path directory) {
-        return plan != null || scenario(directory).filter(file -> !file.flags().isEmpty() || file.plan().isPresent()).isPresent();
+        return plan != null
+                || scenario(directory)
+                        .filter(file -> !file.flags().isEmpty() || file.plan().isPresent())
+                        .isPresent();
     }
 
     /** The overrides replace these flags, which in turn replace the settings of a store or a scenario. */

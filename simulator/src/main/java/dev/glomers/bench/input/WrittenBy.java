@@ -1,10 +1,10 @@
 package dev.glomers.bench.input;
 
-import java.util.stream.Stream;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.support.BuildId;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Who has written a stored test. Only the {@linkplain BuildId build} that ran a test is sure to repeat its history. */
 public enum WrittenBy {
@@ -28,7 +28,8 @@ public enum WrittenBy {
 
     /** Whether Glomers may have written the scenario with this text, whatever a user has changed since. */
     public static boolean isGenerated(String text) {
-        return text.isEmpty() || Stream.of(PREFIX, OF_REGRESSION_TEST, OF_EVENTS).anyMatch(text::contains);
+        return text.isEmpty()
+                || Stream.of(PREFIX, OF_REGRESSION_TEST, OF_EVENTS).anyMatch(text::contains);
     }
 
     public static WrittenBy ofScenario(Scenario scenario) {

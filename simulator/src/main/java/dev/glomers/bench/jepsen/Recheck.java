@@ -1,14 +1,14 @@
 package dev.glomers.bench.jepsen;
 
-import dev.glomers.bench.check.Cutoff;
 import dev.glomers.bench.check.CheckOptions;
-import dev.glomers.checkers.Checks;
-import dev.glomers.checkers.ResultMap;
-import dev.glomers.bench.result.StrictFailure;
+import dev.glomers.bench.check.Cutoff;
 import dev.glomers.bench.check.MemoryErrors;
 import dev.glomers.bench.check.StoredHistory;
 import dev.glomers.bench.explain.VerdictText;
 import dev.glomers.bench.input.lookup.WorkloadLoader;
+import dev.glomers.bench.result.StrictFailure;
+import dev.glomers.checkers.Checks;
+import dev.glomers.checkers.ResultMap;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.edn.EdnException;
 import dev.glomers.checkers.edn.Keyword;

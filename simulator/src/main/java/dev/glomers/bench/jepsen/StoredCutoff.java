@@ -1,19 +1,19 @@
 package dev.glomers.bench.jepsen;
 
-import java.nio.file.Files;
 import dev.glomers.bench.check.Cutoff;
-import java.util.EnumSet;
-import java.util.List;
-import dev.glomers.checkers.history.OpType;
-import java.util.Optional;
-import java.util.OptionalLong;
-import java.nio.file.Path;
-import java.util.Set;
-import dev.glomers.checkers.history.StoreFile;
-import java.util.stream.Stream;
 import dev.glomers.bench.support.store.WarningsFile;
 import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.history.OpType;
+import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.checkers.text.Warning;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Decides whether a history in a file is complete, by all that the files around it say. */
 public final class StoredCutoff {

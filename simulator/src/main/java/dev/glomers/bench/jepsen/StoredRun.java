@@ -167,7 +167,8 @@ public final class StoredRun {
                 .map(valid -> valid ? Validity.VALID : Validity.INVALID)
                 .orElse(Validity.UNKNOWN);
         Path directory = file.resolveSibling("");
-        EdnMap judged = isJudgedStrictly(results) ? Recheck.strictly(results, directory, history.orElseThrow()) : results;
+        EdnMap judged =
+                isJudgedStrictly(results) ? Recheck.strictly(results, directory, history.orElseThrow()) : results;
         return new Checked(stated, result(judged, directory, !judged.equals(results)));
     }
 
@@ -215,7 +216,8 @@ public final class StoredRun {
             if (history.isPresent()) {
                 checked = isOfBench(results) || isInOurWords
                         ? checked
-                        : Recheck.inOurWords(EdnMap.of(checked), directory, ops, context.isStrict()).entries();
+                        : Recheck.inOurWords(EdnMap.of(checked), directory, ops, context.isStrict())
+                                .entries();
                 observed.addAll(causeAndStory(directory, checked, evidence));
             }
         }
@@ -302,7 +304,8 @@ public final class StoredRun {
             warnings.addAll(HistoryWarnings.of(history.get()));
             scene.ifPresent(known -> warnings.addAll(warningsAboutMessages(known)));
             if (results.valid().orElse(true)) {
-                ErrorReplies.of(history.get(), false).forEach(text -> addIfNew(warnings, Warning.Kind.FAILED_REQUESTS, text));
+                ErrorReplies.of(history.get(), false)
+                        .forEach(text -> addIfNew(warnings, Warning.Kind.FAILED_REQUESTS, text));
                 scene.flatMap(known -> UndoneTasks.inHistory(known, VerdictText.hasNoServerMessages(results.entries())))
                         .ifPresent(warnings::add);
                 scene.filter(any -> results.valid().isPresent())
@@ -311,7 +314,8 @@ public final class StoredRun {
                         .ifPresent(warnings::add);
             }
             store.flatMap(directory -> Recheck.history(directory, history))
-                    .ifPresent(stored -> stored.uncheckedAnomalies().forEach(text -> addIfNew(warnings, Warning.Kind.UNCHECKED_ANOMALY, text)));
+                    .ifPresent(stored -> stored.uncheckedAnomalies()
+                            .forEach(text -> addIfNew(warnings, Warning.Kind.UNCHECKED_ANOMALY, text)));
         }
         List<?> ofBench = new ArrayList<>(results.map("bench").items("warnings"));
         int busyMachine = (int)

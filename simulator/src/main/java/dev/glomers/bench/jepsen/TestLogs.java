@@ -1,6 +1,5 @@
 package dev.glomers.bench.jepsen;
 
-import java.util.function.Consumer;
 import dev.glomers.bench.check.StoredSpacetime;
 import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.support.store.NetJournal;
@@ -14,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAccumulator;
+import java.util.function.Consumer;
 
 /** The logs of a test, with the facts that help to explain them. */
 record TestLogs(HarnessLog harness, NodeLogs nodes, Optional<Path> store, Optional<Scene> scene, TestContext context) {

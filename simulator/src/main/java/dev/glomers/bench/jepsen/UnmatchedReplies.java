@@ -1,6 +1,5 @@
 package dev.glomers.bench.jepsen;
 
-import java.util.function.Consumer;
 import dev.glomers.bench.check.StoredSpacetime;
 import dev.glomers.bench.sim.NodeProblem;
 import dev.glomers.bench.sim.Packet;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,5 @@
 package dev.glomers.bench.offline;
 
-import dev.glomers.checkers.text.Warning;
 import dev.glomers.bench.check.CheckOptions;
 import dev.glomers.bench.check.CheckSettings;
 import dev.glomers.bench.check.CheckTrait;
@@ -18,6 +17,7 @@ import dev.glomers.checkers.IndependentChecker;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.checkers.warning.ErrorReplies;
 import dev.glomers.checkers.warning.HistoryWarnings;
 import dev.glomers.checkers.warning.MalformedReplies;

@@ -1,12 +1,12 @@
 package dev.glomers.bench.offline;
 
 import dev.glomers.bench.check.Cutoff;
-import java.util.Optional;
 import dev.glomers.bench.support.EdnJson;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.edn.EdnLimits;
 import dev.glomers.wire.Json;
 import java.util.List;
+import java.util.Optional;
 import tools.jackson.core.StreamWriteConstraints;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.JsonNode;

@@ -1,16 +1,15 @@
 package dev.glomers.bench.offline;
 
-import dev.glomers.checkers.Checks;
-import java.util.Map;
-import dev.glomers.bench.jepsen.TestFacts;
 import dev.glomers.bench.check.Cutoff;
-import dev.glomers.bench.jepsen.StoredCutoff;
 import dev.glomers.bench.check.EvidenceFiles;
 import dev.glomers.bench.check.StoredHistory;
 import dev.glomers.bench.check.StoredSpacetime;
 import dev.glomers.bench.explain.UnknownVerdict;
 import dev.glomers.bench.input.lookup.WorkloadLoader;
+import dev.glomers.bench.jepsen.StoredCutoff;
+import dev.glomers.bench.jepsen.TestFacts;
 import dev.glomers.checkers.BackgroundPart;
+import dev.glomers.checkers.Checks;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.edn.Edn;
@@ -28,6 +27,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -56,8 +56,9 @@ public final class HistoryCheck {
         CheckBasis first = basis(request, found);
         Optional<Cutoff> cutoff = StoredCutoff.of(StoredHistory.fileOf(whole), found.history(), first.name());
         // The warnings would only say what the test did not get to.
-        Supplier<List<String>> warnings =
-                cutoff.isPresent() ? List::of : BackgroundPart.begin(first.history().history(), first::warnings);
+        Supplier<List<String>> warnings = cutoff.isPresent()
+                ? List::of
+                : BackgroundPart.begin(first.history().history(), first::warnings);
         Judgement judgement =
                 cutoff.isPresent() ? ofPart(cutoff.get(), request, found) : Judgement.of(first, request, found);
         Path store = Files.isDirectory(whole) ? whole : Objects.requireNonNull(whole.getParent());
@@ -91,8 +92,8 @@ public final class HistoryCheck {
         String why = cutoff.get().reason() + " It left no history to check.";
         Verdict verdict = Verdict.compose(Map.of(Checks.WORKLOAD, Verdict.unknown(why)));
         String workload = TestFacts.of(store).parameters().getOrDefault("workload", "");
-        return Optional.of(
-                new CheckReport("workload", workload, 0, verdict, List.of(), List.of(), List.of("Unknown: " + why), cutoff));
+        return Optional.of(new CheckReport(
+                "workload", workload, 0, verdict, List.of(), List.of(), List.of("Unknown: " + why), cutoff));
     }
 
     private static Judgement ofPart(Cutoff cutoff, CheckRequest request, StoredHistory found) {

@@ -1,7 +1,7 @@
 package dev.glomers.bench.regression;
 
-import dev.glomers.bench.input.ScenarioFormat;
 import dev.glomers.bench.input.ScenarioFile;
+import dev.glomers.bench.input.ScenarioFormat;
 import dev.glomers.bench.input.UnshrunkTest;
 import dev.glomers.bench.input.WrittenBy;
 import dev.glomers.bench.scenario.Scenario;

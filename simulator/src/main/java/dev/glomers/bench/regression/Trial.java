@@ -1,6 +1,5 @@
 package dev.glomers.bench.regression;
 
-import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.bench.explain.compat.FormerSignatures;
 import dev.glomers.bench.result.FailureKind;
 import dev.glomers.bench.result.TestResult;
@@ -12,6 +11,7 @@ import dev.glomers.bench.session.SessionObserver;
 import dev.glomers.bench.session.SessionSetup;
 import dev.glomers.bench.session.recording.Recording;
 import dev.glomers.bench.workload.Timeouts;
+import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.checkers.FaultFreePeriods;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;

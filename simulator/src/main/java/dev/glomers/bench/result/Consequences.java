@@ -43,6 +43,7 @@ final class Consequences {
     }
 
     private static Explanation explanation(Kind kind, Warning warning) {
-        return new Explanation(kind, warning.node(), warning.text(), warning.kind().label(), List.of());
+        return new Explanation(
+                kind, warning.node(), warning.text(), warning.kind().label(), List.of());
     }
 }

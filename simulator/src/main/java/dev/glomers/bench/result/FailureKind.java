@@ -1,6 +1,5 @@
 package dev.glomers.bench.result;
 
-import dev.glomers.checkers.text.Warning;
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.process.nodelog.ConstantText;
@@ -13,6 +12,7 @@ import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.stored.AnomalyKinds;
 import dev.glomers.checkers.stored.StoredResults;
+import dev.glomers.checkers.text.Warning;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

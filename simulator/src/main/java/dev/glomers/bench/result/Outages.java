@@ -1,12 +1,12 @@
 package dev.glomers.bench.result;
 
 import dev.glomers.bench.client.Cause;
+import dev.glomers.bench.workload.Timeouts;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
-import java.util.List;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
-import dev.glomers.bench.workload.Timeouts;
+import java.util.List;
 
 /** Tells a system that is out of service from one that refuses a request's data. */
 public final class Outages {

@@ -1,22 +1,22 @@
 package dev.glomers.bench.result;
 
-import java.util.ArrayList;
-import java.time.Duration;
 import dev.glomers.bench.nemesis.Fault;
-import dev.glomers.checkers.picture.FaultInterval;
-import java.util.stream.IntStream;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import dev.glomers.bench.sim.NodeNames;
-import dev.glomers.checkers.history.Op;
-import dev.glomers.checkers.picture.Operation;
-import java.util.Optional;
-import dev.glomers.checkers.text.Plural;
-import dev.glomers.checkers.picture.Scene;
 import dev.glomers.bench.sim.Seconds;
 import dev.glomers.bench.workload.Timeouts;
 import dev.glomers.bench.workload.Workloads;
+import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.picture.FaultInterval;
+import dev.glomers.checkers.picture.Operation;
+import dev.glomers.checkers.picture.Scene;
+import dev.glomers.checkers.text.Plural;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Finds the nodes that have served clients, and then stopped for good without a fault. Checkers accept such a history, since

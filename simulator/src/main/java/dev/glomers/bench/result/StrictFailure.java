@@ -1,13 +1,13 @@
 package dev.glomers.bench.result;
 
 import dev.glomers.checkers.Checks;
+import dev.glomers.checkers.ResultMap;
+import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import dev.glomers.checkers.ResultMap;
-import dev.glomers.checkers.Verdict;
 
 /** The mark in the results of a test whose history Maelstrom's checker accepts, and the strict checks do not. */
 public final class StrictFailure {

@@ -221,7 +221,9 @@ public record TestResult(
                         || !observedIn(Kind.CRASH, Kind.MISSING_EVIDENCE).isEmpty()
                         || !historyOrEmpty().hasEffectiveFaults()
                 ? Optional.empty()
-                : lastingGap().filter(gap -> gap.kind() != EvidenceGap.Kind.MUTED_NODES && gap.kind() != EvidenceGap.Kind.STOPPED_NODES);
+                : lastingGap()
+                        .filter(gap -> gap.kind() != EvidenceGap.Kind.MUTED_NODES
+                                && gap.kind() != EvidenceGap.Kind.STOPPED_NODES);
     }
 
     /** What the workload has reported about single requests and pairs. */

@@ -1,6 +1,5 @@
 package dev.glomers.bench.session;
 
-import dev.glomers.checkers.text.Warning;
 import dev.glomers.bench.client.Client;
 import dev.glomers.bench.client.Clients;
 import dev.glomers.bench.nemesis.Fault;
@@ -20,6 +19,7 @@ import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.picture.Scene;
 import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.node.Timer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -100,10 +100,12 @@ record Cluster(
         }
         TestNode node = node(plan.nodes().get(0));
         if (node.running().filter(RunningNode::outlivesInputInChild).isPresent()) {
-            node.warn(NodeProblem.Type.BLOCKS_MAELSTROM, Sentences.withHint(
-                    "has started another process, and did not exit when its stdin was closed. Maelstrom kills only the first"
-                            + " process, and can then wait forever for the output of the other one",
-                    "in a script, write exec before the program that it starts, or exit at the end of stdin"));
+            node.warn(
+                    NodeProblem.Type.BLOCKS_MAELSTROM,
+                    Sentences.withHint(
+                            "has started another process, and did not exit when its stdin was closed. Maelstrom kills only the first"
+                                    + " process, and can then wait forever for the output of the other one",
+                            "in a script, write exec before the program that it starts, or exit at the end of stdin"));
         }
     }
 

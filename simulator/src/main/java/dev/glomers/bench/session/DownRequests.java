@@ -1,7 +1,7 @@
 package dev.glomers.bench.session;
 
-import dev.glomers.bench.result.Outages;
 import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.result.Outages;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.picture.FaultInterval;
@@ -16,7 +16,6 @@ import java.util.stream.Collectors;
 final class DownRequests {
     /** Fewer attempts can all fail by chance. */
     private static final int MIN_ATTEMPTS = 5;
-
 
     private final History history;
     private final List<Operation> ops;
@@ -50,7 +49,9 @@ final class DownRequests {
 
     private boolean endInOutage(List<Operation> attempts) {
         int quietAttempts = 0;
-        for (int i = attempts.size() - 1; i >= 0 && Outages.isOutage(attempts.get(i).last()); i--) {
+        for (int i = attempts.size() - 1;
+                i >= 0 && Outages.isOutage(attempts.get(i).last());
+                i--) {
             long sentNanos = attempts.get(i).invocation().timeNanos();
             boolean isQuiet = sentNanos > firstFaultNanos()
                     && faults.stream()

@@ -1,8 +1,5 @@
 package dev.glomers.bench.session;
 
-import dev.glomers.checkers.ResultMap;
-import dev.glomers.bench.result.StrictFailure;
-import dev.glomers.bench.workload.WorkloadOptions;
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.explain.LoggedErrors;
 import dev.glomers.bench.explain.SilentNodes;
@@ -19,6 +16,7 @@ import dev.glomers.bench.process.nodelog.Panic;
 import dev.glomers.bench.process.tracer.NodeCpu;
 import dev.glomers.bench.result.EarlyEnd;
 import dev.glomers.bench.result.MessageWarnings;
+import dev.glomers.bench.result.StrictFailure;
 import dev.glomers.bench.result.TestEvidence;
 import dev.glomers.bench.result.TestMetrics;
 import dev.glomers.bench.result.TestResult;
@@ -29,11 +27,13 @@ import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
 import dev.glomers.bench.workload.Tolerance;
 import dev.glomers.bench.workload.Workload;
+import dev.glomers.bench.workload.WorkloadOptions;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.checkers.Checker;
 import dev.glomers.checkers.Checks;
 import dev.glomers.checkers.CrashSafeChecker;
+import dev.glomers.checkers.ResultMap;
 import dev.glomers.checkers.StatsChecker;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
@@ -203,7 +203,8 @@ final class Findings {
         List<Explanation> ofVerdict = new ArrayList<>();
         InterruptedWork.of(verdict, history, recentLogs).ifPresent(ofVerdict::add);
         recovery.explanation().ifPresent(ofVerdict::add);
-        verdict = new ResultsMap(plan, history, metrics(), all.stream().distinct().toList()).addTo(verdict);
+        verdict =
+                new ResultsMap(plan, history, metrics(), all.stream().distinct().toList()).addTo(verdict);
         verdict = nodes.addReportsTo(verdict);
         Optional<Sentences> mismatch = workload.client().get().mismatch();
         if (mismatch.isPresent() && restsOnFailedRequests(verdict)) {

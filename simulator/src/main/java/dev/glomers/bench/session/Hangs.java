@@ -141,7 +141,8 @@ final class Hangs {
         List<Hang> doubtful =
                 suspected.stream().filter(hang -> !stuck.contains(hang)).toList();
         for (List<Hang> alike : groups(doubtful)) {
-            cluster.warnings().acceptAfterEnd(new Warning(Warning.Kind.SUSPECTED_HANG, alike.get(0).node, describe(alike)));
+            cluster.warnings()
+                    .acceptAfterEnd(new Warning(Warning.Kind.SUSPECTED_HANG, alike.get(0).node, describe(alike)));
         }
         List<Explanation> explanations = new ArrayList<>();
         for (List<Hang> alike : groups(stuck)) {

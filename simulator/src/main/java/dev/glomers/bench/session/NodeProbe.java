@@ -1,10 +1,5 @@
 package dev.glomers.bench.session;
 
-import dev.glomers.bench.process.nodelog.ConstantText;
-import java.util.Collections;
-import dev.glomers.bench.process.LogTail;
-import java.util.Map;
-import java.util.TreeMap;
 import dev.glomers.bench.client.WorkloadClient;
 import dev.glomers.bench.plan.DatedInputs;
 import dev.glomers.bench.plan.Launch;
@@ -12,6 +7,8 @@ import dev.glomers.bench.plan.Readiness;
 import dev.glomers.bench.plan.Role;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestSettings;
+import dev.glomers.bench.process.LogTail;
+import dev.glomers.bench.process.nodelog.ConstantText;
 import dev.glomers.bench.process.tracer.TracerProgram;
 import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.sim.Packet;
@@ -27,11 +24,14 @@ import dev.glomers.checkers.Verdict;
 import dev.glomers.wire.Json;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -89,10 +89,7 @@ final class NodeWarnings implements Consumer<Warning>, NodeProblem.Listener {
         }
         if (alike.isEmpty() && isLive) {
             // A note is only printed. The store gets the combined warning at the end.
-            show(new Warning(Warning.Kind.NOTE,
-                            problem.node(),
-                            problem.text()),
-                    now());
+            show(new Warning(Warning.Kind.NOTE, problem.node(), problem.text()), now());
         }
     }
 

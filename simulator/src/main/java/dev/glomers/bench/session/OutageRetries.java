@@ -1,9 +1,9 @@
 package dev.glomers.bench.session;
 
-import dev.glomers.bench.result.Outages;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.result.EvidenceGap;
 import dev.glomers.bench.result.FinalReads;
+import dev.glomers.bench.result.Outages;
 import dev.glomers.bench.sim.Seconds;
 import dev.glomers.bench.workload.Workload;
 import dev.glomers.bench.workload.generator.Plan;
@@ -26,7 +26,6 @@ final class OutageRetries {
     private final boolean isScripted;
     /** The requests that were still not served at the limit. */
     private final List<String> down = new ArrayList<>();
-
 
     OutageRetries(
             TestPlan plan, Workload workload, Duration limit, boolean isScripted, Function<History, Verdict> checks) {

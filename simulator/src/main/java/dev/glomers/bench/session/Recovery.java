@@ -1,14 +1,5 @@
 package dev.glomers.bench.session;
 
-import dev.glomers.checkers.Anomaly;
-import dev.glomers.checkers.Checks;
-import dev.glomers.checkers.edn.Keyword;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import dev.glomers.checkers.text.Sentences;
-import dev.glomers.checkers.stored.StoredResults;
-import dev.glomers.checkers.Validity;
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.result.EvidenceGap;
@@ -20,13 +11,22 @@ import dev.glomers.bench.workload.Workload;
 import dev.glomers.bench.workload.WorkloadOptions;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.bench.workload.generator.Generator;
+import dev.glomers.checkers.Anomaly;
+import dev.glomers.checkers.Checks;
+import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
+import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.stored.StoredResults;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.checkers.text.Warning;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives a system time to settle after the last op of its schedule, since waiting is cheap in virtual time. A system that
@@ -154,7 +154,8 @@ public final class Recovery {
             return verdict;
         }
         Sentences why = new Sentences(
-                "The final reads lack data, which may be lost or only late. " + anomalies.get(0).explanation(),
+                "The final reads lack data, which may be lost or only late. "
+                        + anomalies.get(0).explanation(),
                 "write below workload how long the system may take to catch up, as in recovery-limit: 1 min");
         Map<Keyword, @Nullable Object> results = new LinkedHashMap<>(verdict.results());
         results.put(Keyword.of(Checks.WORKLOAD), Verdict.unknown(why.text()).toEdn());

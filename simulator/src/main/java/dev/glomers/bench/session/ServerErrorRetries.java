@@ -1,9 +1,8 @@
 package dev.glomers.bench.session;
 
-import java.util.function.Predicate;
+import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.workload.Tolerance;
 import dev.glomers.bench.workload.Workload;
-import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
@@ -11,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Sends each request that has got server errors since a fault, until these stop or the limit is reached. */
 final class ServerErrorRetries {
@@ -46,9 +46,12 @@ final class ServerErrorRetries {
     /** Whether the node has never served this request, or says that it is unavailable while another one serves it. */
     private boolean mayBeOfFollower(Op symptom, History history) {
         String node = plan.clients().nodeOfProcess(symptom.process());
-        Predicate<Op> isOfNode = op -> plan.clients().nodeOfProcess(op.process()).equals(node);
-        List<Op> successes = history.clientOps().filter(op -> op.isOk(symptom.f())).toList();
-        int lastOwn = successes.stream().filter(isOfNode).mapToInt(Op::index).max().orElse(-1);
+        Predicate<Op> isOfNode =
+                op -> plan.clients().nodeOfProcess(op.process()).equals(node);
+        List<Op> successes =
+                history.clientOps().filter(op -> op.isOk(symptom.f())).toList();
+        int lastOwn =
+                successes.stream().filter(isOfNode).mapToInt(Op::index).max().orElse(-1);
         boolean isReplaced = successes.stream().anyMatch(op -> op.index() > lastOwn);
         return lastOwn < 0 || isReplaced && ServerErrors.status(symptom) == SERVICE_UNAVAILABLE;
     }

@@ -1,6 +1,5 @@
 package dev.glomers.bench.session;
 
-import dev.glomers.bench.sim.service.StaleReads;
 import dev.glomers.bench.application.PairRun;
 import dev.glomers.bench.client.WorkloadClient;
 import dev.glomers.bench.nemesis.Faults;
@@ -10,6 +9,7 @@ import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.sim.TestNode;
 import dev.glomers.bench.sim.TestNode.NodeFailure;
 import dev.glomers.bench.sim.service.Services;
+import dev.glomers.bench.sim.service.StaleReads;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.Workload;
 import dev.glomers.bench.workload.generator.Interpreter;

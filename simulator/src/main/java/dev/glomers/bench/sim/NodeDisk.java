@@ -1,8 +1,8 @@
 package dev.glomers.bench.sim;
 
-import java.util.Optional;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /**

@@ -404,10 +404,12 @@ public final class NodeLife implements Receiver {
                 client.exited(node.exitStatus());
             }
         } else if (observed.hasCorruptFile) {
-            warn(NodeProblem.Type.ODD_EXIT, new Sentences(
-                    "exited after the nemesis had corrupted a file. That does not count as a crash",
-                    "",
-                    how.evidence()));
+            warn(
+                    NodeProblem.Type.ODD_EXIT,
+                    new Sentences(
+                            "exited after the nemesis had corrupted a file. That does not count as a crash",
+                            "",
+                            how.evidence()));
         } else if (!hasSeenDiskError) {
             warn(NodeProblem.Type.DIED, fitting(how.after("died with "), isServer));
         }

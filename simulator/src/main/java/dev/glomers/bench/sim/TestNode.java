@@ -206,9 +206,10 @@ public final class TestNode implements AskedNode {
                 OptionalInt status =
                         stopping.hasExited() ? OptionalInt.of(stopping.node().exitStatus()) : OptionalInt.empty();
                 if (status.isEmpty()) {
-                    warn(NodeProblem.Type.ODD_EXIT,
-                    new Sentences(
-                            "did not exit within " + Seconds.shown(gracePeriod.toNanos())
+                    warn(
+                            NodeProblem.Type.ODD_EXIT,
+                            new Sentences(
+                                    "did not exit within " + Seconds.shown(gracePeriod.toNanos())
                                             + " of the stop signal, and had to be killed",
                                     "exit on that signal, or set the service's stop-signal, stop-grace-period or init-process"));
                 }
@@ -328,9 +329,12 @@ public final class TestNode implements AskedNode {
     public List<NodeFailure> stop() {
         int failures = failedRuns.getAndSet(0);
         if (failures >= FAILURES_OF_A_CRASH_LOOP) {
-            warn(NodeProblem.Type.ODD_EXIT, Sentences.withHint(
-                    "exited with an error " + failures + " times, and its restart policy started it again each time",
-                    "read the node's log, since the test may have run without this service"));
+            warn(
+                    NodeProblem.Type.ODD_EXIT,
+                    Sentences.withHint(
+                            "exited with an error " + failures
+                                    + " times, and its restart policy started it again each time",
+                            "read the node's log, since the test may have run without this service"));
         }
         network.detach(id);
         endLife();

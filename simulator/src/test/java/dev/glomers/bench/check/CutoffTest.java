@@ -1,23 +1,23 @@
 package dev.glomers.bench.check;
 
-import dev.glomers.checkers.Availability;
-import dev.glomers.checkers.Checker;
-import dev.glomers.checkers.Checks;
-import java.io.IOException;
-import dev.glomers.checkers.kafka.KafkaKinds;
-import java.util.List;
-import dev.glomers.checkers.OnceChecker;
-import java.util.Optional;
-import dev.glomers.checkers.SameElementsChecker;
-import dev.glomers.checkers.UniqueIdsChecker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.checkers.AnomalyKind;
+import dev.glomers.checkers.Availability;
+import dev.glomers.checkers.Checker;
+import dev.glomers.checkers.Checks;
+import dev.glomers.checkers.OnceChecker;
 import dev.glomers.checkers.ReferenceCase;
+import dev.glomers.checkers.SameElementsChecker;
+import dev.glomers.checkers.UniqueIdsChecker;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.history.History;
+import dev.glomers.checkers.kafka.KafkaKinds;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Cuts the histories of real runs of Maelstrom short. */
@@ -62,8 +62,11 @@ final class CutoffTest {
         assertEquals(UniqueIdsChecker.DUPLICATE_ID, duplicate.anomalies().get(0).kind());
 
         Checker broadcast = Checkers.ofWholeTest("broadcast", CheckOptions.DEFAULT);
-        assertEquals(Validity.INVALID, broadcast.check(history("broadcast/lost")).validity());
-        assertEquals(Validity.UNKNOWN, STOPPED.check(broadcast, history("broadcast/lost")).validity());
+        assertEquals(
+                Validity.INVALID, broadcast.check(history("broadcast/lost")).validity());
+        assertEquals(
+                Validity.UNKNOWN,
+                STOPPED.check(broadcast, history("broadcast/lost")).validity());
 
         for (AnomalyKind kind : List.of(
                 AnomalyKind.UNNAMED,
@@ -71,7 +74,8 @@ final class CutoffTest {
                 OnceChecker.LOST_EFFECT,
                 SameElementsChecker.UNMATCHED_ELEMENT)) {
             Checker late = ops -> Verdict.invalid(kind, "Something is missing.");
-            assertEquals(Validity.UNKNOWN, STOPPED.check(late, history("echo/ok")).validity(), kind::name);
+            assertEquals(
+                    Validity.UNKNOWN, STOPPED.check(late, history("echo/ok")).validity(), kind::name);
         }
     }
 
@@ -94,6 +98,7 @@ final class CutoffTest {
         History whole = history("echo/ok");
 
         assertEquals(Validity.VALID, checker.check(whole).validity());
-        assertEquals(Validity.UNKNOWN, checker.check(part(whole, whole.size() - 1)).validity());
+        assertEquals(
+                Validity.UNKNOWN, checker.check(part(whole, whole.size() - 1)).validity());
     }
 }

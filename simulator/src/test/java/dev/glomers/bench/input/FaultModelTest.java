@@ -1,8 +1,5 @@
 package dev.glomers.bench.input;
 
-import java.time.Instant;
-import dev.glomers.bench.scenario.ScenarioException;
-import java.nio.file.StandardOpenOption;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -12,11 +9,14 @@ import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.scenario.Scenario;
+import dev.glomers.bench.scenario.ScenarioException;
 import dev.glomers.bench.session.Session;
 import dev.glomers.bench.sim.FaultModel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

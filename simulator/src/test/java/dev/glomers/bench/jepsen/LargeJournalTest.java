@@ -1,14 +1,14 @@
 package dev.glomers.bench.jepsen;
 
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.util.Optional;
-import java.nio.file.Path;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.glomers.checkers.text.Warning;
 import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import org.fressian.FressianWriter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -172,7 +172,8 @@ final class EveryCheckIT {
     void onlyStrictRejectsInventedAndRepeatedElements(Row row) throws IOException {
         NamedWorkload workload = workload(row, Values.INTEGERS);
         for (UnaryOperator<List<?>> added : List.<UnaryOperator<List<?>>>of(all -> List.of(-1L), all -> all)) {
-            Simulation lenient = withoutSelfTest(workload, readingMore(row, added)).strict(false);
+            Simulation lenient =
+                    withoutSelfTest(workload, readingMore(row, added)).strict(false);
             assertEquals(Validity.VALID, verdict(lenient).validity());
             // Maelstrom's workloads let a read repeat a value.
             boolean isAllowed = added.apply(List.of()).isEmpty() && !row.check().equals("set-full");

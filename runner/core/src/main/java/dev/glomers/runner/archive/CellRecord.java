@@ -1,6 +1,5 @@
 package dev.glomers.runner.archive;
 
-import dev.glomers.checkers.text.Warning;
 import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 
@@ -12,6 +11,7 @@ import dev.glomers.bench.nemesis.FaultEffect;
 import dev.glomers.bench.support.Copy;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

@@ -42,7 +42,9 @@ public final class CellTable {
             new Column("start", (run, cell) -> cell.status().isStarted() ? cell.start() : null),
             new Column(
                     "duration-s",
-                    (run, cell) -> cell.measuredDuration().map(time -> time.toMillis() / 1000.0).orElse(null)),
+                    (run, cell) -> cell.measuredDuration()
+                            .map(time -> time.toMillis() / 1000.0)
+                            .orElse(null)),
             new Column("explanation", (run, cell) -> cell.explanation()),
             new Column("warnings", (run, cell) -> String.join("; ", CellWarning.texts(cell.warnings()))),
             new Column(

@@ -1,10 +1,10 @@
 package dev.glomers.runner.archive;
 
-import dev.glomers.bench.explain.compat.FormerSignatures;
 import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.glomers.bench.explain.compat.FormerSignatures;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

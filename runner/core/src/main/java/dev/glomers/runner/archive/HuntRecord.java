@@ -1,10 +1,9 @@
 package dev.glomers.runner.archive;
 
-import dev.glomers.runner.archive.compat.FormerObservations;
-import java.util.Objects;
 import dev.glomers.checkers.Observation;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.HuntRecord.TestRecord;
+import dev.glomers.runner.archive.compat.FormerObservations;
 import dev.glomers.runner.support.statistics.PassRate;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;

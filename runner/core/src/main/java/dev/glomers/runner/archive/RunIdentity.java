@@ -1,8 +1,8 @@
 package dev.glomers.runner.archive;
 
-import dev.glomers.runner.archive.compat.FormerIdentities;
 import dev.glomers.bench.support.Digest;
 import dev.glomers.runner.archive.RunManifest.PlannedCell;
+import dev.glomers.runner.archive.compat.FormerIdentities;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package dev.glomers.runner.archive;
 
-import dev.glomers.runner.archive.compat.FormerTables;
 import dev.glomers.checkers.Lazy;
+import dev.glomers.runner.archive.compat.FormerTables;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -408,7 +408,8 @@ public final class DockerEngine implements Engine {
         attempt.used().ifPresent(UsedFiles::noteChance);
         Files.writeString(attempt.console(), "\nWarning: " + why + "\n", StandardOpenOption.APPEND);
         if (store.isPresent()) {
-            WarningsFile.add(store.get(), new Warning(Warning.Kind.ENVIRONMENT, "", why + ", so a process in it was killed"));
+            WarningsFile.add(
+                    store.get(), new Warning(Warning.Kind.ENVIRONMENT, "", why + ", so a process in it was killed"));
         }
         return new HarnessOutcome.Ended(exitCode, store);
     }

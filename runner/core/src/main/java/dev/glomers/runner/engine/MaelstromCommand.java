@@ -1,9 +1,9 @@
 package dev.glomers.runner.engine;
 
-import dev.glomers.bench.plan.StrictFlags;
 import dev.glomers.bench.input.PlanFlags;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.plan.Launch;
+import dev.glomers.bench.plan.StrictFlags;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.program.DirectoryShell;

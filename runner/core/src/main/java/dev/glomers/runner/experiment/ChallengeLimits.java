@@ -1,13 +1,13 @@
 package dev.glomers.runner.experiment;
 
-import java.util.EnumMap;
+import dev.glomers.bench.plan.TestOption;
 import dev.glomers.checkers.Lazy;
+import dev.glomers.runner.support.UserError;
+import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.nio.file.Path;
 import java.util.function.Supplier;
-import dev.glomers.bench.plan.TestOption;
-import dev.glomers.runner.support.UserError;
 
 /** Tells the limits that a challenge sets from those that a user has written. */
 public final class ChallengeLimits {

@@ -1,10 +1,10 @@
 package dev.glomers.runner.experiment;
 
-import dev.glomers.runner.archive.Outcome;
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.runner.archive.CellRecord.ExpectationResult;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.Outcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;

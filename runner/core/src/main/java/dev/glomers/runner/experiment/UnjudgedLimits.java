@@ -1,11 +1,11 @@
 package dev.glomers.runner.experiment;
 
-import java.util.function.Predicate;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.runner.archive.Metric;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -102,7 +102,9 @@ public record UnjudgedLimits(List<Expectation> limits, List<String> changes) {
 
     /** A sentence that names the limits that {@code --quick} has skipped, if there are any. */
     List<String> warnings() {
-        return limits.isEmpty() ? List.of() : List.of(sentence(limits.size() == 1 ? "is not judged" : "are not judged"));
+        return limits.isEmpty()
+                ? List.of()
+                : List.of(sentence(limits.size() == 1 ? "is not judged" : "are not judged"));
     }
 
     private String sentence(String predicate) {

@@ -1,6 +1,5 @@
 package dev.glomers.runner.report;
 
-import dev.glomers.runner.archive.Outcome;
 import static java.util.stream.Collectors.joining;
 
 import dev.glomers.bench.process.program.Launchers;
@@ -16,6 +15,7 @@ import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.archive.NodeStorage;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.PackedCells;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.report.analysis.Variation;

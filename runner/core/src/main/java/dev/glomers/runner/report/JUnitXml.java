@@ -1,11 +1,11 @@
 package dev.glomers.runner.report;
 
-import dev.glomers.runner.archive.CellStatus;
 import static java.util.stream.Collectors.joining;
 
 import dev.glomers.bench.support.PrivatePaths;
 import dev.glomers.checkers.drawing.Markup;
 import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.ProgramFates;
@@ -92,7 +92,8 @@ public record JUnitXml(Run run, Markup xml) {
         if (result.equals("skipped")) {
             xml.add("<skipped message=\"$\"/>", mark.meaning());
         } else if (!result.isEmpty()) {
-            boolean isOpen = cell.status() == CellStatus.VALID && !cell.outcome().isDecided();
+            boolean isOpen =
+                    cell.status() == CellStatus.VALID && !cell.outcome().isDecided();
             String type = isOpen ? cell.outcome().label() : cell.status().label();
             String excuse =
                     cell.grade() == Grade.DISTURBED ? "not judged, because other programs kept the machine busy: " : "";

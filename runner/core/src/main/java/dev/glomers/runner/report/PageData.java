@@ -109,7 +109,9 @@ record PageData(Variation variation, CellAddresses addresses, int longestText, M
         columns.put("expectations", each(this::expectations));
         columns.put(
                 "seconds",
-                each(cell -> cell.measuredDuration().map(time -> time.toMillis() / 1000.0).orElse(null)));
+                each(cell -> cell.measuredDuration()
+                        .map(time -> time.toMillis() / 1000.0)
+                        .orElse(null)));
         columns.put("seed", each(CellRecord::seed));
         columns.put("reusedFrom", each(cell -> word(Objects.requireNonNullElse(cell.reusedFrom(), ""))));
         columns.put("exitCode", each(CellRecord::exitCode));

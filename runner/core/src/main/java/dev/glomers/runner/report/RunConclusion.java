@@ -1,9 +1,8 @@
 package dev.glomers.runner.report;
 
-import dev.glomers.bench.check.evidence.BasisText;
-import java.util.Objects;
 import static java.util.stream.Collectors.joining;
 
+import dev.glomers.bench.check.evidence.BasisText;
 import dev.glomers.checkers.text.Cut;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.CellRecord;
@@ -23,6 +22,7 @@ import dev.glomers.runner.report.format.StatusMark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**

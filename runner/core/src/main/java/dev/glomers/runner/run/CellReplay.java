@@ -1,8 +1,8 @@
 package dev.glomers.runner.run;
 
-import dev.glomers.checkers.text.Warning;
 import dev.glomers.bench.session.divergence.ComparisonText;
 import dev.glomers.bench.session.divergence.ReplayComparison;
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.runner.archive.CellRecord.ExpectationResult;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.ReplayRecord;

@@ -1,6 +1,5 @@
 package dev.glomers.runner.run;
 
-import dev.glomers.checkers.text.Warning;
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.hunt.FaultSeeds;
 import dev.glomers.bench.input.PreparedTest;
@@ -16,6 +15,7 @@ import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.Operation;
 import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;

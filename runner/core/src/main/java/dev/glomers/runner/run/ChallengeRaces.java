@@ -113,8 +113,8 @@ public final class ChallengeRaces {
 
     /** Grades a cell whose test for races has failed. The metrics, and so the limits, stay those of the cell's own test. */
     static Grading grade(Cell cell, CellResult own, CellResult failed) {
-        CellResult both = new CellResult(
-                failed.test(), failed.harnessFailure(), failed.logs(), own::metrics, failed.stated());
+        CellResult both =
+                new CellResult(failed.test(), failed.harnessFailure(), failed.logs(), own::metrics, failed.stated());
         Grading grading = Grading.of(cell, both, Optional.empty());
         String remark =
                 "The challenge's own test was valid, and the metrics are from it. This is a further test for races, with "

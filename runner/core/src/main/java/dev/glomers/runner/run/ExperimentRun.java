@@ -1,6 +1,5 @@
 package dev.glomers.runner.run;
 
-import dev.glomers.runner.archive.Outcome;
 import dev.glomers.bench.process.os.ProcessCpu;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellDetail;
@@ -8,6 +7,7 @@ import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Grade;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.RunWriter;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;

@@ -1,6 +1,5 @@
 package dev.glomers.runner.run;
 
-import dev.glomers.runner.archive.Metric;
 import dev.glomers.bench.explain.Cost;
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.process.load.MachineLoad;
@@ -11,6 +10,7 @@ import dev.glomers.runner.archive.CellRecord.ExpectationResult;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CsvText;
 import dev.glomers.runner.archive.Grade;
+import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.experiment.Cell;

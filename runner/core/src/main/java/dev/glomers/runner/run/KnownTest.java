@@ -1,10 +1,10 @@
 package dev.glomers.runner.run;
 
-import dev.glomers.checkers.text.Warning;
 import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 
 import dev.glomers.bench.explain.Cost;
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellRecord.ExpectationResult;
 import dev.glomers.runner.archive.CellWarning;

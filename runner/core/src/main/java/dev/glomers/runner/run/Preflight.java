@@ -1,6 +1,5 @@
 package dev.glomers.runner.run;
 
-import dev.glomers.runner.experiment.ChallengeCase;
 import dev.glomers.bench.input.InvalidTestException;
 import dev.glomers.bench.input.lookup.WorkloadLoader;
 import dev.glomers.bench.plan.TestOption;
@@ -9,6 +8,7 @@ import dev.glomers.bench.support.yaml.Location;
 import dev.glomers.bench.support.yaml.Problem;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.experiment.ChallengeCase;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.support.UserError;

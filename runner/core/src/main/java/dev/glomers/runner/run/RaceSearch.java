@@ -1,7 +1,5 @@
 package dev.glomers.runner.run;
 
-import dev.glomers.checkers.AnomalyKind;
-import dev.glomers.checkers.text.Warning;
 import dev.glomers.bench.check.evidence.VerdictBasis;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.StoredPlan;
@@ -11,7 +9,9 @@ import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.session.SessionObserver;
 import dev.glomers.bench.session.output.StoreDetail;
 import dev.glomers.bench.session.output.TestWork;
+import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Metric;
@@ -220,7 +220,8 @@ final class RaceSearch {
         }
         GradedTest stored = storeOf(failed);
         if (!stored.grading().failure().isFailure()) {
-            Warning doubt = new Warning(Warning.Kind.UNCONFIRMED_FAILURE, ChallengeRaces.notReproduced(failed.grading()));
+            Warning doubt =
+                    new Warning(Warning.Kind.UNCONFIRMED_FAILURE, ChallengeRaces.notReproduced(failed.grading()));
             Grading undecided = Grading.of(cell, own.result().with(doubt), Optional.empty());
             return withWarning(own.withGrading(undecided), Optional.empty());
         }

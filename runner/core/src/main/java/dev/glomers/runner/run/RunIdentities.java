@@ -74,8 +74,7 @@ public final class RunIdentities {
     private Optional<CellWarning> write(Cell cell, Identity identity) {
         identity.writeIn(Archive.cellFolder(directory, cell.id()), manifest);
         return changedFile(identity)
-                .map(name ->
-                        CellWarning.note(name + " has changed during the run, so its tests had different nodes."));
+                .map(name -> CellWarning.note(name + " has changed during the run, so its tests had different nodes."));
     }
 
     /** Writes the files that one of the {@link ReferenceBuilds} has left. */

@@ -24,7 +24,8 @@ public enum Strictness {
     STRICT_CHECK("Maelstrom's checker overlooks this anomaly, although the workload's specification forbids it"),
     IDLE_NODES("Maelstrom does not mind nodes that serve no request, but they have not done their task"),
     NO_FINAL_READ("Maelstrom accepts a test without a successful final read, which leaves it nothing to check"),
-    STOPPED_SERVING("Maelstrom does not mind nodes that stop serving, as long as each kind of request has succeeded once"),
+    STOPPED_SERVING(
+            "Maelstrom does not mind nodes that stop serving, as long as each kind of request has succeeded once"),
     MUTED_NODES("Maelstrom does not mind a muted node, although none of its later responses is checked"),
     STOPPED_NODES("Maelstrom takes each timeout for an indeterminate operation, even if the node never answers again"),
     UNTESTED_FAULT("Maelstrom accepts a test whose fault never took effect, which says nothing about that fault"),

@@ -122,7 +122,8 @@ public record WatchedTest(HarnessOutcome outcome, Optional<MachineLoad> conditio
                 conditions,
                 effects -> CellTask.missedFaults(cell, effects),
                 cell.expectations().stream().anyMatch(Expectation.Figure.class::isInstance),
-                Boolean.parseBoolean(cell.options().getOrDefault(TestOption.STRICT.label(), TestOption.STRICT.defaultValue())));
+                Boolean.parseBoolean(
+                        cell.options().getOrDefault(TestOption.STRICT.label(), TestOption.STRICT.defaultValue())));
         return new StoreReader(outcome.store(), attempt.console(), context);
     }
 

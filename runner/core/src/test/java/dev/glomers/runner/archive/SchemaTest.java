@@ -1,11 +1,11 @@
 package dev.glomers.runner.archive;
 
-import dev.glomers.checkers.text.Warning;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.wire.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -111,12 +111,7 @@ final class SchemaTest {
 
         edit(run.resolve("cells/a/cell.json"), "\"warningKinds\" :", "\"lost\" :");
         assertEquals(
-                4,
-                Archive.read(run)
-                        .cells()
-                        .get(0)
-                        .warnings(Warning.Kind.NOTE)
-                        .size());
+                4, Archive.read(run).cells().get(0).warnings(Warning.Kind.NOTE).size());
 
         edit(run.resolve("cells/a/cell.json"), "\"schema\" : 2", "\"schema\" : 1");
         assertEquals(written, Archive.read(run));

@@ -55,11 +55,7 @@ final class GradingTest {
         TestResult test = TestResult.unchecked(Optional.empty(), List.of())
                 .withAnalysis(Verdict.of(Validity.VALID), List.of(costs), Optional.empty());
         return new CellResult(
-                test,
-                Optional.empty(),
-                new NodeLogs(Optional.empty()),
-                () -> new TreeMap<>(figures),
-                Optional.empty());
+                test, Optional.empty(), new NodeLogs(Optional.empty()), () -> new TreeMap<>(figures), Optional.empty());
     }
 
     private static String explanation(CellStatus status, String why, Map<String, Double> figures) {

@@ -43,7 +43,10 @@ class ExperimentTextTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"placeholder:\n      read-only: true\n      http: GET /health", "placeholder: { read-only: true }"})
+            strings = {
+                "placeholder:\n      read-only: true\n      http: GET /health",
+                "placeholder: { read-only: true }"
+            })
     void thePlaceholderIsRecognizedInAnyLayout(String requests) {
         assertTrue(experiment(requests).isPending());
     }

@@ -1,6 +1,5 @@
 package dev.glomers.runner.cli.archive;
 
-import dev.glomers.runner.cli.archive.compat.MissingDetails;
 import dev.glomers.bench.process.cache.StartupCache;
 import dev.glomers.bench.process.image.Images;
 import dev.glomers.bench.process.os.OrphanedProcesses;
@@ -20,6 +19,7 @@ import dev.glomers.runner.archive.Removal;
 import dev.glomers.runner.archive.Retention;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunFiles;
+import dev.glomers.runner.cli.archive.compat.MissingDetails;
 import dev.glomers.runner.cli.common.Amounts;
 import dev.glomers.runner.cli.common.ArchiveCommand;
 import dev.glomers.runner.cli.common.ConfirmOption;

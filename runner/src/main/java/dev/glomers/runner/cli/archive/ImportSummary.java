@@ -1,15 +1,15 @@
 package dev.glomers.runner.cli.archive;
 
-import dev.glomers.runner.archive.HarnessKind;
 import static dev.glomers.runner.cli.summary.SummaryTable.NOTHING;
 import static dev.glomers.runner.support.TextTable.figure;
 import static dev.glomers.runner.support.TextTable.text;
 
 import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.Warning.Kind;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
-import dev.glomers.checkers.text.Warning.Kind;
+import dev.glomers.runner.archive.HarnessKind;
 import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.summary.SummaryTable;
@@ -95,7 +95,8 @@ public record ImportSummary(Terminal terminal) {
         // A test of which Maelstrom left only the log has no verdict but ours.
         List<CellRecord> judged = cells.stream()
                 .filter(cell -> cell.status().isVerdict())
-                .filter(cell -> cell.maelstromVerdict() != null || HarnessKind.of(cell.harness()) != HarnessKind.MAELSTROM)
+                .filter(cell ->
+                        cell.maelstromVerdict() != null || HarnessKind.of(cell.harness()) != HarnessKind.MAELSTROM)
                 .toList();
         Map<String, Integer> reasons = new LinkedHashMap<>();
         judged.forEach(

@@ -1,10 +1,10 @@
 package dev.glomers.runner.cli.archive;
 
-import dev.glomers.runner.cli.archive.compat.MissingDetails;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.OutputFile;
 import dev.glomers.runner.archive.Run;
+import dev.glomers.runner.cli.archive.compat.MissingDetails;
 import dev.glomers.runner.cli.common.ArchiveCommand;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.report.ArchiveReport;

@@ -1,14 +1,14 @@
 package dev.glomers.runner.cli.help;
 
-import dev.glomers.runner.archive.Outcome;
-import dev.glomers.checkers.text.Warning;
 import static dev.glomers.runner.cli.help.Markup.item;
 import static dev.glomers.runner.cli.help.Markup.paragraph;
 
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.checkers.text.WordTable;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Labeled;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.query.ArchiveIndex;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.help.HelpEntry.Section;

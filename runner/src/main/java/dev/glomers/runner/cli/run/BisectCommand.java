@@ -1,8 +1,8 @@
 package dev.glomers.runner.cli.run;
 
-import dev.glomers.runner.archive.Outcome;
 import dev.glomers.bench.support.Nearest;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.ShutdownGuard;
 import dev.glomers.runner.cli.machine.EngineChoice;

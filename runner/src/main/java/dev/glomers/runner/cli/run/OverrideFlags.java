@@ -1,14 +1,14 @@
 package dev.glomers.runner.cli.run;
 
-import dev.glomers.runner.experiment.ChallengeLimits;
-import dev.glomers.runner.cli.common.Home;
 import dev.glomers.bench.input.InvalidTestException;
 import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.runner.archive.CellGroup;
+import dev.glomers.runner.cli.common.Home;
 import dev.glomers.runner.cli.selection.TestOptionFlags;
 import dev.glomers.runner.experiment.CanonicalValues;
 import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.experiment.ChallengeLimits;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.OptionOverrides;
 import dev.glomers.runner.support.UserError;

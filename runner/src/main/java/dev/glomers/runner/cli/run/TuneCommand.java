@@ -1,6 +1,5 @@
 package dev.glomers.runner.cli.run;
 
-import dev.glomers.runner.archive.Outcome;
 import static dev.glomers.runner.support.TextTable.figure;
 import static dev.glomers.runner.support.TextTable.text;
 
@@ -8,6 +7,7 @@ import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.DirectoryName;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.RunSummary;
 import dev.glomers.runner.archive.RunWriter;
 import dev.glomers.runner.cli.common.BarLine;

@@ -1,6 +1,5 @@
 package dev.glomers.runner.cli.single;
 
-import dev.glomers.runner.experiment.ChallengeLimits;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.session.output.StoreDetail;
@@ -11,6 +10,7 @@ import dev.glomers.runner.cli.selection.ExperimentArgument;
 import dev.glomers.runner.cli.selection.NodeDirectory;
 import dev.glomers.runner.engine.EmbeddedEngine;
 import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.experiment.ChallengeLimits;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.IdleOptions;
 import dev.glomers.runner.experiment.NodeSpec;

@@ -1,6 +1,5 @@
 package dev.glomers.runner.cli.single;
 
-import dev.glomers.runner.archive.Outcome;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.TestPlan;
@@ -18,6 +17,7 @@ import dev.glomers.bench.session.output.FinishedTest;
 import dev.glomers.bench.session.output.StoreDetail;
 import dev.glomers.bench.session.output.TestRunner;
 import dev.glomers.runner.archive.CellDirectory;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.cli.common.BarLine;
 import dev.glomers.runner.cli.common.ExitCode;

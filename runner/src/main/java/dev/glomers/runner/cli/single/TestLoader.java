@@ -1,6 +1,5 @@
 package dev.glomers.runner.cli.single;
 
-import dev.glomers.runner.experiment.ChallengeLimits;
 import dev.glomers.bench.hunt.FaultSeeds;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.SavedStores;
@@ -28,6 +27,7 @@ import dev.glomers.runner.cli.common.Home;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.selection.CellSelection;
 import dev.glomers.runner.cli.selection.ExperimentArgument;
+import dev.glomers.runner.experiment.ChallengeLimits;
 import dev.glomers.runner.experiment.Expectation;
 import dev.glomers.runner.experiment.UnjudgedLimits;
 import dev.glomers.runner.run.NodeBuilds;

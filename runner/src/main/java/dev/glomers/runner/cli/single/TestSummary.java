@@ -1,6 +1,5 @@
 package dev.glomers.runner.cli.single;
 
-import dev.glomers.runner.archive.Outcome;
 import dev.glomers.bench.check.evidence.BasisText;
 import dev.glomers.bench.explain.ShownText;
 import dev.glomers.bench.input.PreparedTest;
@@ -14,6 +13,7 @@ import dev.glomers.bench.support.store.Store;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.text.Warning;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.cli.common.BarLine;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.run.Grading;

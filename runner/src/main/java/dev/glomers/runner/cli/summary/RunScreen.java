@@ -1,7 +1,5 @@
 package dev.glomers.runner.cli.summary;
 
-import dev.glomers.runner.report.RunConclusion;
-import dev.glomers.checkers.text.Warning;
 import static dev.glomers.runner.support.TextTable.text;
 import static java.util.stream.Collectors.toSet;
 
@@ -12,6 +10,7 @@ import dev.glomers.bench.session.divergence.ComparisonText;
 import dev.glomers.bench.support.Enumeration;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
@@ -31,6 +30,7 @@ import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;
 import dev.glomers.runner.experiment.OwnNodes;
 import dev.glomers.runner.report.FailedTests;
+import dev.glomers.runner.report.RunConclusion;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.answer.Answer;
 import dev.glomers.runner.report.command.MoreRepeats;
@@ -398,8 +398,7 @@ public record RunScreen(Terminal terminal, Run run) {
     /** Each reason appears once, with the tests to which it applies. */
     private void printStrictness() {
         List<Map.Entry<String, CellRecord>> reasons = run.cells().stream()
-                .flatMap(cell ->
-                        cell.warnings(Warning.Kind.STRICTER).stream().map(text -> Map.entry(text, cell)))
+                .flatMap(cell -> cell.warnings(Warning.Kind.STRICTER).stream().map(text -> Map.entry(text, cell)))
                 .toList();
         CellGroup.by(reasons, Map.Entry::getKey).forEach((text, alike) -> {
             List<String> tests =

@@ -1,10 +1,10 @@
 package dev.glomers.runner.cli.summary;
 
-import dev.glomers.checkers.text.Warning;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Metric;

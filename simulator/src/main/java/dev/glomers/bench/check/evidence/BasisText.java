@@ -1,6 +1,5 @@
 package dev.glomers.bench.check.evidence;
 
-import java.util.Optional;
 import dev.glomers.bench.check.evidence.VerdictBasis.Checked;
 import dev.glomers.bench.check.evidence.VerdictBasis.FaultCount;
 import dev.glomers.bench.check.evidence.VerdictBasis.Operations;
@@ -14,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;

@@ -83,7 +83,6 @@ public final class UndoneTasks {
     }
 
     private static Warning warning(Sentences advice) {
-        return new Warning(
-                Warning.Kind.UNDONE_TASK, "", advice.withEvidence("Maelstrom's checker accepts this."));
+        return new Warning(Warning.Kind.UNDONE_TASK, "", advice.withEvidence("Maelstrom's checker accepts this."));
     }
 }

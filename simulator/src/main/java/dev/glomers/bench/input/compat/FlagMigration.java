@@ -60,7 +60,8 @@ public final class FlagMigration {
     private static List<String> withPolls(List<String> flags) {
         boolean isKafka = Collections.indexOfSubList(ofTest(flags), List.of("-w", "kafka")) >= 0;
         return isKafka && has(flags, "--strict") && !has(flags, "--poll-from-committed")
-                ? Stream.concat(Stream.of("--poll-from-committed"), flags.stream()).toList()
+                ? Stream.concat(Stream.of("--poll-from-committed"), flags.stream())
+                        .toList()
                 : flags;
     }
 

@@ -33,7 +33,8 @@ public final class PlanMigration {
                 && plan.path("workload") instanceof ObjectNode workload
                 && !workload.has("directory")
                 && workload.path("definition").isString()) {
-            workload.put("definition", withJarsAsWritten(workload.path("definition").stringValue(), source, absolute));
+            workload.put(
+                    "definition", withJarsAsWritten(workload.path("definition").stringValue(), source, absolute));
         }
     }
 

@@ -1,12 +1,12 @@
 package dev.glomers.bench.process.tracer;
 
-import java.util.Optional;
-import dev.glomers.bench.sim.NodeProblem;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.sim.NodeLife;
+import dev.glomers.bench.sim.NodeProblem;
 import dev.glomers.checkers.text.Sentences;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,10 +52,12 @@ final class DataElsewhere {
     private void warnOfSharedFile(DiskReport.Elsewhere file, NodeLife life) {
         if (mayWarn) {
             mayWarn = false;
-            life.warnEvenAfterEnd(NodeProblem.Type.MISPLACED_DATA, new Sentences(
-                    "keeps a file in a shared volume, where faults of its disk have no effect",
-                    "to test whether the file survives them, mount its volume in only one node",
-                    "The file: " + file.path()));
+            life.warnEvenAfterEnd(
+                    NodeProblem.Type.MISPLACED_DATA,
+                    new Sentences(
+                            "keeps a file in a shared volume, where faults of its disk have no effect",
+                            "to test whether the file survives them, mount its volume in only one node",
+                            "The file: " + file.path()));
         }
     }
 
@@ -79,11 +81,13 @@ final class DataElsewhere {
     private void warn(NodeLife life, String verb, DiskReport.Elsewhere file) {
         if (mayWarn) {
             mayWarn = false;
-            life.warnEvenAfterEnd(NodeProblem.Type.MISPLACED_DATA, new Sentences(
-                    verb + " a file outside the storage directory, where faults of the disk have no effect",
-                    "keep the data in the directory that GLOMERS_STORAGE names, which is $STORAGE in a command"
-                            + (isInImage ? ", or add its directory to the service's volumes" : ""),
-                    "The file: " + temporary.withoutName(file.path())));
+            life.warnEvenAfterEnd(
+                    NodeProblem.Type.MISPLACED_DATA,
+                    new Sentences(
+                            verb + " a file outside the storage directory, where faults of the disk have no effect",
+                            "keep the data in the directory that GLOMERS_STORAGE names, which is $STORAGE in a command"
+                                    + (isInImage ? ", or add its directory to the service's volumes" : ""),
+                            "The file: " + temporary.withoutName(file.path())));
         }
     }
 }

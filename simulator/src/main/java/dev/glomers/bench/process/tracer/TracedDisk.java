@@ -1,6 +1,5 @@
 package dev.glomers.bench.process.tracer;
 
-import java.util.Optional;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.sim.DiskEvent;
 import dev.glomers.bench.sim.DiskMoment;
@@ -18,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 

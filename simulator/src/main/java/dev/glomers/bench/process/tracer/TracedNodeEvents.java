@@ -1,10 +1,10 @@
 package dev.glomers.bench.process.tracer;
 
-import dev.glomers.bench.sim.NodeProblem;
 import dev.glomers.bench.process.LineSplitter.Unended;
 import dev.glomers.bench.process.ProcessReport;
 import dev.glomers.bench.process.tracer.SocketUse.Endpoint;
 import dev.glomers.bench.sim.NodeLife;
+import dev.glomers.bench.sim.NodeProblem;
 import dev.glomers.bench.sim.QuotedOutput;
 import dev.glomers.bench.sim.Seconds;
 import dev.glomers.checkers.text.Sentences;
@@ -107,8 +107,10 @@ final class TracedNodeEvents {
                 program.observers().onBusyLoop().accept("used " + limit + " of CPU time without a pause" + thread);
             }
             case REAL_CONNECTION -> program.observers().sockets().noteRealTime(where);
-            case SLEPT_IN_KERNEL -> life.warn(NodeProblem.Type.NONDETERMINISM, new Sentences(SLEPT_IN_KERNEL, "", where));
-            case SPUN_FOR_HELD_THREAD -> life.warn(NodeProblem.Type.NONDETERMINISM, new Sentences(SPUN_FOR_HELD_THREAD, "", where));
+            case SLEPT_IN_KERNEL ->
+                life.warn(NodeProblem.Type.NONDETERMINISM, new Sentences(SLEPT_IN_KERNEL, "", where));
+            case SPUN_FOR_HELD_THREAD ->
+                life.warn(NodeProblem.Type.NONDETERMINISM, new Sentences(SPUN_FOR_HELD_THREAD, "", where));
             case REAL_STATE -> life.warn(NodeProblem.Type.NONDETERMINISM, new Sentences(REAL_STATE, "", where));
         }
     }

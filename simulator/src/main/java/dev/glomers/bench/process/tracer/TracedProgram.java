@@ -1,6 +1,5 @@
 package dev.glomers.bench.process.tracer;
 
-import dev.glomers.bench.sim.NodeProblem;
 import dev.glomers.bench.process.os.OneCore;
 import dev.glomers.bench.process.os.ProcessFamily;
 import dev.glomers.bench.process.os.TemporaryDirectory;
@@ -11,6 +10,7 @@ import dev.glomers.bench.process.volume.TestVolumes;
 import dev.glomers.bench.sim.EngineRules;
 import dev.glomers.bench.sim.MachineState;
 import dev.glomers.bench.sim.NodeLife;
+import dev.glomers.bench.sim.NodeProblem;
 import dev.glomers.bench.sim.RunningNode;
 import dev.glomers.bench.sim.TestNode;
 import java.io.IOException;

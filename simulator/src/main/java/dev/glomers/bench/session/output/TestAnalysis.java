@@ -92,7 +92,8 @@ final class TestAnalysis {
                 logs.warn(warning.text());
             }
             // A reader of the store must draw the same consequences.
-            if (warning.kind().consequence() != Warning.Consequence.REMARK && !logs.kept().contains(warning)) {
+            if (warning.kind().consequence() != Warning.Consequence.REMARK
+                    && !logs.kept().contains(warning)) {
                 logs.keep(warning);
             }
         }

@@ -1,7 +1,7 @@
 package dev.glomers.bench.sim.service;
 
-import dev.glomers.bench.sim.service.StaleReads.Age;
 import dev.glomers.bench.sim.service.Services.Service;
+import dev.glomers.bench.sim.service.StaleReads.Age;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.glomers.bench.sim.service;
 
-import dev.glomers.bench.sim.service.StaleReads.Age;
 import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.sim.NodeMistake;
 import dev.glomers.bench.sim.Packet;
+import dev.glomers.bench.sim.service.StaleReads.Age;
 import dev.glomers.wire.Json;
 import dev.glomers.wire.Message;
 import java.util.List;

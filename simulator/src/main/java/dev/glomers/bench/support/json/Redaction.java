@@ -1,13 +1,13 @@
 package dev.glomers.bench.support.json;
 
-import java.io.IOException;
-import java.io.InputStream;
-import tools.jackson.core.JacksonException;
-import java.util.Optional;
-import java.nio.file.Path;
 import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.wire.Json;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
+import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;

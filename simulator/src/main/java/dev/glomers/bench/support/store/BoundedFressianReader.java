@@ -1,8 +1,8 @@
 package dev.glomers.bench.support.store;
 
-import java.io.InputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import org.fressian.FressianReader;
 import org.fressian.impl.Codes;

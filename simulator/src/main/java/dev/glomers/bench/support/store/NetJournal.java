@@ -1,8 +1,5 @@
 package dev.glomers.bench.support.store;
 
-import java.util.function.Consumer;
-import java.util.Optional;
-import java.util.function.Predicate;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.edn.Tagged;
 import dev.glomers.checkers.history.StoreFile;
@@ -14,8 +11,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.io.IOUtils;
@@ -86,7 +86,8 @@ public final class NetJournal {
     /** @param take gets the file that has the next event, and returns whether it wants more */
     private static void merge(Path store, Predicate<ThreadFile> take) {
         List<InputStream> streams = new ArrayList<>();
-        Queue<ThreadFile> files = new PriorityQueue<>(Comparator.comparingLong(file -> file.event().index()));
+        Queue<ThreadFile> files = new PriorityQueue<>(
+                Comparator.comparingLong(file -> file.event().index()));
         try {
             for (Path path : files(store.resolve("net-journal"))) {
                 InputStream in = StoreFile.open(path);

@@ -3,12 +3,12 @@ package dev.glomers.bench.sim.service;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.bench.sim.service.StaleReads.Age;
 import dev.glomers.bench.sim.Network;
 import dev.glomers.bench.sim.Networks;
 import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.sim.VirtualEventLoop;
 import dev.glomers.bench.sim.service.Services.Service;
+import dev.glomers.bench.sim.service.StaleReads.Age;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.wire.Json;
 import dev.glomers.wire.Message;
@@ -37,7 +37,9 @@ class ServicesTest {
     }
 
     private static String ask(Service service, String client, String json) {
-        return service.answer(client, body(json), Age.RANDOM).map(JsonNode::toString).orElse("none");
+        return service.answer(client, body(json), Age.RANDOM)
+                .map(JsonNode::toString)
+                .orElse("none");
     }
 
     private static long read(Service service, String client) {

@@ -1,12 +1,12 @@
 package dev.glomers.runner.archive.query;
 
-import dev.glomers.runner.archive.CellTable;
-import dev.glomers.runner.archive.Outcome;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.checkers.text.WordTable;
 import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.CellTable;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.RunSummary;
 import dev.glomers.runner.archive.RunTable;
 import java.nio.file.Path;

@@ -41,8 +41,7 @@ public record CellResult(
     }
 
     public static CellResult of(TestResult test, NodeLogs logs) {
-        return new CellResult(
-                test, Optional.empty(), logs, new Lazy<>(() -> MetricsReader.of(test)), Optional.empty());
+        return new CellResult(test, Optional.empty(), logs, new Lazy<>(() -> MetricsReader.of(test)), Optional.empty());
     }
 
     /** For a test that left nothing. */
@@ -116,7 +115,8 @@ public record CellResult(
         Set<Warning.Kind> lasting = EnumSet.of(Warning.Kind.CRASH, Warning.Kind.HANG, Warning.Kind.MUTED);
         return harnessFailure.filter(HarnessFailure::areNodesToBlame).isPresent()
                 || test.warnings().stream()
-                        .anyMatch(warning -> lasting.contains(warning.kind()) && !warning.node().isEmpty());
+                        .anyMatch(warning -> lasting.contains(warning.kind())
+                                && !warning.node().isEmpty());
     }
 
     /** Whether the test ended early because a node answered too late, which a busy machine can cause. */

@@ -1,6 +1,5 @@
 package dev.glomers.runner.engine.store;
 
-import dev.glomers.checkers.text.Warning;
 import dev.glomers.bench.check.MemoryErrors;
 import dev.glomers.bench.jepsen.Recheck;
 import dev.glomers.bench.support.Version;
@@ -8,8 +7,9 @@ import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.edn.EdnException;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.StoreFile;
-import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.checkers.text.Warning.Kind;
+import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.archive.results.HarnessFailure;
 import java.io.IOException;

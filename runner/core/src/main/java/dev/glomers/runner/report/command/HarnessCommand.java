@@ -106,7 +106,8 @@ record HarnessCommand(
         List<String> node = List.of("--program", program.get(), "--seed", seed.toString());
         return Optional.of("docker run --rm --user \"$(id -u):$(id -g)\" -v \"$PWD:/work\" --entrypoint bench "
                 + Launchers.shell(List.of(start.image())) + " "
-                + Launchers.shell(StrictFlags.forBench(command(node, Optional.empty()).words())));
+                + Launchers.shell(
+                        StrictFlags.forBench(command(node, Optional.empty()).words())));
     }
 
     /** Whether another executable's path existed not only in the container, or only during the run. */

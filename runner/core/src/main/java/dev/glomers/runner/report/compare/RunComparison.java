@@ -1,6 +1,5 @@
 package dev.glomers.runner.report.compare;
 
-import dev.glomers.runner.archive.compat.FormerParameters;
 import static java.util.Comparator.comparing;
 
 import dev.glomers.runner.archive.CellGroup;
@@ -9,6 +8,7 @@ import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunClock;
 import dev.glomers.runner.archive.RunManifest;
+import dev.glomers.runner.archive.compat.FormerParameters;
 import dev.glomers.runner.report.format.ProvenanceLines;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -65,8 +65,8 @@ public record RunComparison(
     static RunComparison of(Run base, Run run, List<Metric> metrics, OptionalDouble threshold, int runCount) {
         List<CellGroup> before = CellGroup.of(base.cells());
         List<CellGroup> after = CellGroup.of(run.cells());
-        List<Function<CellGroup, Object>> keys =
-                List.of(group -> List.of(group.name(), parametersOf(group)), group -> FormerParameters.comparable(group.id()));
+        List<Function<CellGroup, Object>> keys = List.of(
+                group -> List.of(group.name(), parametersOf(group)), group -> FormerParameters.comparable(group.id()));
         Map<CellGroup, CellGroup> matches = Matching.of(before, after, keys);
         Comparability comparability = new Comparability(base.manifest(), run.manifest());
         List<CellComparison> cells = new ArrayList<>();

@@ -1,22 +1,22 @@
 package dev.glomers.runner.run.imports;
 
-import dev.glomers.bench.result.TestResult;
-import dev.glomers.bench.jepsen.TestContext;
-import dev.glomers.checkers.text.Warning;
 import static dev.glomers.runner.experiment.Cell.idOf;
 
 import dev.glomers.bench.check.StoredHistory;
 import dev.glomers.bench.jepsen.StorePictures;
+import dev.glomers.bench.jepsen.TestContext;
 import dev.glomers.bench.jepsen.TestFacts;
 import dev.glomers.bench.offline.CheckReport;
 import dev.glomers.bench.offline.CheckRequest;
 import dev.glomers.bench.offline.HistoryCheck;
 import dev.glomers.bench.offline.InvalidCheckException;
+import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.support.Version;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.HistoryFile;
 import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.ArchiveException;
 import dev.glomers.runner.archive.CellDirectory;
@@ -259,7 +259,8 @@ public record StoreImport(String experiment, List<Cell> cells, List<String> left
 
     /** Judges the ops in the log of a test that left nothing else. Empty if it can't. */
     private static Optional<CheckReport> checkLog(Path store) throws IOException {
-        if (Files.exists(store.resolve("results.edn")) || StoreFile.history(store).isPresent()) {
+        if (Files.exists(store.resolve("results.edn"))
+                || StoreFile.history(store).isPresent()) {
             return Optional.empty();
         }
         try {
@@ -304,7 +305,8 @@ public record StoreImport(String experiment, List<Cell> cells, List<String> left
             return SecondOpinion.beside(result, Optional.of(store));
         } catch (RuntimeException e) {
             // Import the other stores.
-            return result.with(new Warning(Warning.Kind.NOT_JUDGED,
+            return result.with(new Warning(
+                    Warning.Kind.NOT_JUDGED,
                     "Glomers' checkers (version " + Version.number() + ") failed on this history: " + e));
         }
     }

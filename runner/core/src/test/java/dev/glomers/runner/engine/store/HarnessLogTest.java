@@ -1,10 +1,10 @@
 package dev.glomers.runner.engine.store;
 
-import dev.glomers.checkers.text.Warning;
 import static dev.glomers.runner.archive.CellWarning.texts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.runner.archive.CellWarning;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,11 +1,9 @@
 package dev.glomers.runner.programs.choice;
 
-import dev.glomers.bench.session.NodeProbe;
-import dev.glomers.wire.Json;
-import tools.jackson.databind.node.ObjectNode;
-import java.util.regex.Pattern;
 import dev.glomers.bench.process.os.DryRun;
+import dev.glomers.bench.session.NodeProbe;
 import dev.glomers.bench.workload.Workloads;
+import dev.glomers.wire.Json;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -14,7 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What probes have shown about one candidate. It knows nothing about names. Only one thread may ask it at a time. */
 final class Behaviour {

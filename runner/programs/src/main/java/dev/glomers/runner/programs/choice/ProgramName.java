@@ -1,9 +1,9 @@
 package dev.glomers.runner.programs.choice;
 
-import java.util.Collection;
 import dev.glomers.runner.programs.project.Project;
 import dev.glomers.runner.programs.project.Projects;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.MatchResult;
@@ -88,8 +88,8 @@ record ProgramName(String path, String letter) {
         }
         for (int i = 0; i < path.length(); i++) {
             boolean endsWord = i + 1 == path.length() || !Character.isLowerCase(path.charAt(i + 1));
-            boolean areTheLetters =
-                    path.regionMatches(true, i, ownLetter, 0, 1) && other.path.regionMatches(true, i, otherLetter, 0, 1);
+            boolean areTheLetters = path.regionMatches(true, i, ownLetter, 0, 1)
+                    && other.path.regionMatches(true, i, otherLetter, 0, 1);
             if (path.charAt(i) != other.path.charAt(i) && !(endsWord && areTheLetters)) {
                 return false;
             }

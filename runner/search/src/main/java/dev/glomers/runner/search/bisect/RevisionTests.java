@@ -1,15 +1,15 @@
 package dev.glomers.runner.search.bisect;
 
-import dev.glomers.runner.archive.Grade;
-import dev.glomers.runner.run.Grading;
-import dev.glomers.runner.archive.HuntFailure;
-import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.FileToRead;
+import dev.glomers.runner.archive.Grade;
+import dev.glomers.runner.archive.HuntFailure;
 import dev.glomers.runner.archive.HuntManifest;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.run.CellTask;
+import dev.glomers.runner.run.Grading;
 import dev.glomers.runner.run.NodeBuilds;
 import dev.glomers.runner.run.TestPool;
 import dev.glomers.runner.search.hunt.HuntTestResult;

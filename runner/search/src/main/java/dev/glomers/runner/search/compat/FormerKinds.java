@@ -1,11 +1,11 @@
 package dev.glomers.runner.search.compat;
 
-import dev.glomers.runner.archive.CsvText;
 import dev.glomers.bench.result.EvidenceGap;
 import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.checkers.Checks;
 import dev.glomers.checkers.stored.AnomalyKinds;
 import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.CsvText;
 import java.util.List;
 
 /**

@@ -53,7 +53,11 @@ public record HuntTest(
         PreparedTest test, SortedMap<String, String> conditions, Cell expected, boolean mayTimeOut, double load) {
     /** The load, the latencies and the faults of a hunt can cause these in a correct system. */
     private static final Set<Warning.Kind> OF_CONDITIONS = EnumSet.of(
-            Warning.Kind.UNANSWERED, Warning.Kind.TIMEOUTS, Warning.Kind.IDLE_NODES, Warning.Kind.BUSY_NODE, Warning.Kind.LATE_RESPONSES);
+            Warning.Kind.UNANSWERED,
+            Warning.Kind.TIMEOUTS,
+            Warning.Kind.IDLE_NODES,
+            Warning.Kind.BUSY_NODE,
+            Warning.Kind.LATE_RESPONSES);
 
     /** Every hunt has shown its timings of faults within so many seeds. */
     private static final int SEEDS_OF_A_CYCLE = 8;

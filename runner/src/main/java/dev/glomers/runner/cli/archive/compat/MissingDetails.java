@@ -3,11 +3,11 @@ package dev.glomers.runner.cli.archive.compat;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellDetail;
 import dev.glomers.runner.archive.CellRecord;
-import java.nio.file.Files;
-import java.util.Optional;
-import java.nio.file.Path;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.engine.store.StoreReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
 
 /** Earlier releases wrote no {@code detail.json}, or one without the impacts of faults. */
 public final class MissingDetails {
