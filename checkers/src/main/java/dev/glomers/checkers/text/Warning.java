@@ -106,7 +106,14 @@ public record Warning(Kind kind, String node, Sentences advice) {
 
         /** Whether the plain Maelstrom on the real clock may come to another result for a test with such a warning. */
         public boolean mayDifferOnMaelstrom() {
-            return Stream.of(BUSY_NODE, SLOW_START, SECOND_REPLY, ENDLESS_RETRY, LARGE_OFFSETS, STRICTER)
+            return Stream.of(
+                            BREAKS_MAELSTROM,
+                            BUSY_NODE,
+                            SLOW_START,
+                            SECOND_REPLY,
+                            ENDLESS_RETRY,
+                            LARGE_OFFSETS,
+                            STRICTER)
                     .anyMatch(this::equals);
         }
     }

@@ -13,6 +13,7 @@ import dev.glomers.checkers.linearizable.Linearizability;
 import dev.glomers.checkers.linearizable.LinearizableRegisterChecker;
 import dev.glomers.checkers.linearizable.Models;
 import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
 import java.io.StringReader;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -34,7 +35,8 @@ class HistoryWarningsTest {
 
     /** The warnings that hold for any checker. */
     private static String remarks(String ops) {
-        return oneLineEach(HistoryWarnings.of(history(ops)));
+        return oneLineEach(
+                HistoryWarnings.of(history(ops)).stream().map(Warning::text).toList());
     }
 
     private static String unchecked(Checker checker, String ops) {

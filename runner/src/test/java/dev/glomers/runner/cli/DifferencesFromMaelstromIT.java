@@ -11,6 +11,7 @@ import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.report.command.TestHints;
 import java.io.IOException;
@@ -160,26 +161,28 @@ class DifferencesFromMaelstromIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"simulator", "local"})
-    void aSecondInitOkGetsAWarning(String engine) throws IOException {
+    void aSecondInitOkFails(String engine) throws IOException {
         Printed printed = run(engine, "second-init-ok", ECHO);
 
-        assertKinds(Warning.Kind.SECOND_REPLY);
+        assertEquals(Outcome.FAILED, onlyCell().outcome(), printed::toString);
+        assertKinds(Warning.Kind.BREAKS_MAELSTROM);
         assertSays(printed, "n0 answered init twice");
         assertCommands(1, printed);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"simulator", "local"})
-    void anEndlessRetryLoopGetsAWarning(String engine) throws IOException {
+    void anEndlessRetryLoopIsUndecided(String engine) throws IOException {
         Printed printed = run(engine, "endless-retry", "workload: echo\noptions: {node-count: 1, time-limit: 7}\n");
 
-        assertKinds(Warning.Kind.ENDLESS_RETRY);
+        assertEquals(Outcome.UNDECIDED, onlyCell().outcome(), printed::toString);
+        assertKinds(Warning.Kind.ENDLESS_RETRY, Warning.Kind.STRICTER);
         assertSays(printed, "kept retrying the same cas, which seq-kv refused");
         assertCommands(1, printed);
     }
 
     @Test
-    void aStartThatComputesForLongerThanInitMayTakeGetsAWarning() throws Exception {
+    void aStartThatComputesForLongerThanInitMayTakeIsUndecided() throws Exception {
         String script =
                 "import hashlib, time; t = time.process_time(); hashlib.pbkdf2_hmac('sha256', b'a', b'b', 200000);"
                         + " print(int(2.5 * 200000 / (time.process_time() - t)))";
@@ -188,7 +191,7 @@ class DifferencesFromMaelstromIT {
 
         Printed printed = test("echo --node-count 1 --time-limit 1 --startup-timeout 1 -- slow-start " + rounds);
 
-        assertEquals(ExitCode.MET.code(), printed.exitCode(), printed::toString);
+        assertEquals(4, printed.exitCode(), printed::toString);
         assertSays(printed, "of CPU time to start, but init must be answered within 1 s");
     }
 

@@ -30,7 +30,7 @@ final class UnmatchedRepliesTest {
     }
 
     private String said() {
-        return Sentences.onOneLine(String.join("|", UnmatchedReplies.describe(journal::forEach)))
+        return Sentences.onOneLine(String.join("|", UnmatchedReplies.describe(journal::forEach, false)))
                 .replaceFirst(" It sent: .*", "");
     }
 

@@ -81,7 +81,7 @@ final class TracerTest {
                 test);
         assertEquals(3, test.guesses(10));
         assertEquals(
-                List.of(Warning.Kind.NOTE, Warning.Kind.SLOW_START),
+                List.of(Warning.Kind.NONDETERMINISM, Warning.Kind.SLOW_START),
                 test.warnings(10).stream().map(Warning::kind).toList());
         assertEquals(1, test.guesses(4), "the analysis does not count");
         assertEquals(Optional.empty(), TracerReport.lastSeen(folder));
