@@ -3,6 +3,7 @@ package dev.glomers.bench.nemesis;
 import dev.glomers.bench.nemesis.FaultDefinition.NoEffect;
 import dev.glomers.bench.nemesis.targeting.Targets;
 import dev.glomers.bench.sim.Network;
+import dev.glomers.bench.sim.NodeProblem;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.bench.workload.generator.Generators;
 import dev.glomers.checkers.edn.Keyword;
@@ -122,9 +123,11 @@ final class RollingRestart implements FaultDefinition {
                     test.cluster().whenReady(id, isReady -> {
                         if (!isReady && test.node(id).isRunning()) {
                             test.node(id)
-                                    .warn(new Sentences(
-                                            "did not become ready in time after a rolling restart had started it again",
-                                            ""));
+                                    .warn(
+                                            NodeProblem.Type.SLOW_RESTART,
+                                            new Sentences(
+                                                    "did not become ready in time after a rolling restart had started it again",
+                                                    ""));
                         }
                         ready.accept(isReady);
                     });

@@ -31,6 +31,7 @@ public record NodeProblem(Type type, String node, Sentences advice) {
         SECOND_REPLY(Kind.SECOND_REPLY, "", "answered a request twice"),
         ENDLESS_RETRY(Kind.ENDLESS_RETRY, "", "retried without end"),
         RESTART_FAILED(Kind.NODE_EXIT, "was started again: ", "failed after a restart"),
+        SLOW_RESTART(Kind.SLOW_NODE, "", ""),
         ODD_EXIT(Kind.NODE_EXIT, "", ""),
         BLOCKS_MAELSTROM(Kind.BREAKS_MAELSTROM, "", ""),
         MISPLACED_DATA(Kind.MISPLACED_DATA, "", ""),
