@@ -233,7 +233,7 @@ public final class StoredRun {
                 AssertionCoverage.NONE,
                 isValid ? StoredBasis.read(directory, history) : Optional.empty(),
                 false,
-                context.isStrict());
+                isOfBench(results) ? results.map("bench").has("strict") : context.isStrict());
     }
 
     private List<TestedFaults.Missed> missedFaults(EdnMap results, Path directory) {

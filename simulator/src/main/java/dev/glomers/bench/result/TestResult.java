@@ -74,6 +74,9 @@ public record TestResult(
         observed = observed.stream()
                 .sorted(Comparator.comparing(Explanation::kind))
                 .toList();
+        if (observed.stream().anyMatch(each -> each.kind() == Kind.VIOLATION || each.kind() == Kind.DOUBT)) {
+            basis = Optional.empty();
+        }
     }
 
     /** What is known of a test whose history was never checked. */

@@ -77,6 +77,10 @@ record ResultsMap(TestPlan plan, History history, TestMetrics metrics, List<Warn
                 "clock", Keyword.of(plan.clock().name().toLowerCase(Locale.ROOT)),
                 "seed", plan.seed(),
                 "nemesis", EdnList.copyOf(faults));
+        if (plan.strict()) {
+            // Readers of the store must draw the same consequences from its warnings.
+            bench.put(Keyword.of("strict"), true);
+        }
         if (plan.killsNeedWork()) {
             // Readers of the store must count its kills by the same rule, which earlier releases did not have.
             bench.put(Keyword.of("kills-need-work"), true);

@@ -16,6 +16,6 @@ final class WorkloadCheckers {
                 .orElse(CheckOptions.DEFAULT);
         return Optional.of(reference.workload())
                 .filter(workload -> Checkers.workloads().contains(workload) && !reference.differsOnPurpose())
-                .map(workload -> Checkers.workloadPart(workload, options));
+                .map(workload -> Checkers.workloadPart(workload, options.withoutStrictChecks()));
     }
 }

@@ -54,7 +54,7 @@ final class ResultAgreementIT {
             txn-rw-register | txn-rw-register    | consistency-models=strict-serializable,latency=50,rate=100 | INVALID | false
             echo            | crashing-echo.sh   | ''                     | CRASHED | true
             echo            | stillborn.sh       | ''                     | CRASHED | true
-            echo            | late-echo.sh       | time-limit=10,rate=2   | VALID   | true
+            echo            | late-echo.sh       | time-limit=10,rate=2   | UNKNOWN | true
             echo            | asserting.py       | ''                     | VALID   | false
             """)
     void theTypedResultAndTheStoreAgree(
