@@ -100,7 +100,7 @@ class OfficialVerdictsIT {
 
     @ParameterizedTest
     @CsvSource({"'', true, true", "'', false, false", "exec, true, false"})
-    void aScriptWhoseProgramWouldKeepMaelstromWaitingGetsAWarning(String exec, boolean lingers, boolean isWarned)
+    void aScriptWhoseProgramWouldKeepMaelstromWaitingFails(String exec, boolean lingers, boolean fails)
             throws IOException {
         String program = lingers ? "reads.py linger" : "reads.py";
         Path script = Files.writeString(
@@ -111,17 +111,17 @@ class OfficialVerdictsIT {
 
         BenchRun run = run(script, "-w broadcast --node-count 2 --time-limit 2 --seed 1");
 
-        assertEquals(0, run.exitCode(), run::toString);
-        assertEquals(isWarned, says(run, "write exec before"), run::toString);
+        assertEquals(fails ? 1 : 0, run.exitCode(), run::toString);
+        assertEquals(fails, says(run, "write exec before"), run::toString);
     }
 
     @Test
-    void offsetsFromAClockPassWithAWarningThatMaelstromMayNeverFinish() {
+    void offsetsFromAClockFailSinceMaelstromCannotFinish() {
         String options = "-w kafka --node-count 1 --concurrency 2n --rate 20 --time-limit 3 --seed 1";
         BenchRun run = run(NODES.resolve("clock_offsets.py"), options);
 
-        assertEquals(0, run.exitCode(), run::toString);
-        assertTrue(says(run, "may never finish"), run::toString);
-        assertFalse(says(BenchRun.of(directory, "test --program kafka " + options), "may never finish"));
+        assertEquals(1, run.exitCode(), run::toString);
+        assertTrue(says(run, "cannot finish"), run::toString);
+        assertFalse(says(BenchRun.of(directory, "test --program kafka " + options), "A send got the offset"));
     }
 }

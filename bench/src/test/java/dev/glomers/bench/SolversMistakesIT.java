@@ -29,7 +29,7 @@ final class SolversMistakesIT {
 
     @ParameterizedTest(name = "{1}")
     @CsvFileSource(resources = "/nodes/solvers/lazy.txt", delimiter = '|', quoteCharacter = '`')
-    void aNodeThatSkipsItsTaskPassesWithAWarning(
+    void aNodeThatSkipsItsTaskGetsAWarningBesideMaelstromsVerdict(
             String workload, String shortcut, String options, String expected, @TempDir Path directory) {
         BenchRun run = run(workload, shortcut, options, directory);
 

@@ -116,7 +116,8 @@ final class OutcomeText {
         List<String> explanations = outcome.explanations();
         return switch (outcome.status()) {
             case VALID -> List.of("The run is valid.");
-            case INVALID -> anomalies(result);
+            case INVALID ->
+                result.anomalies().isEmpty() ? withReasons("The run is invalid. ", explanations) : anomalies(result);
             case UNKNOWN -> withReasons("The run proves nothing. ", explanations);
             case HUNG -> withReasons("The run hangs. ", explanations);
             case CRASHED ->

@@ -58,7 +58,7 @@ class FormIT {
     /** The forms of several seeds together: some keys come and go. Read from the text, as a user's script would. */
     private static SortedSet<String> ours(ReferenceCase reference) {
         SortedSet<String> forms = new TreeSet<>();
-        RightNodes.simulation(reference).runSeeds(SEEDS).forEach(outcome -> {
+        RightNodes.simulation(reference).strict(false).runSeeds(SEEDS).forEach(outcome -> {
             outcome.assertValid();
             assertTrue(outcome instanceof Outcome.Judged, outcome::toString);
             Outcome.Judged judged = (Outcome.Judged) outcome;

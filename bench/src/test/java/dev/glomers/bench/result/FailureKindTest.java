@@ -63,6 +63,7 @@ class FailureKindTest {
     @Test
     void theKeysAreThoseThatTheCheckerNames() {
         Simulation simulation = Simulation.of("lin-kv", OwnedRegisters::twoLeaders)
+                .strict(false)
                 .clients(6)
                 .timeLimit(Duration.ofSeconds(5))
                 .nemesis("partition")

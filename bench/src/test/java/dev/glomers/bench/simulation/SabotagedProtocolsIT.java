@@ -107,13 +107,23 @@ final class SabotagedProtocolsIT {
             {"type":"error","code":13,"text":"out of range"} | out of range
             {"type":"error","code":10}                       | not-supported
             {"type":"error","code":11}                       | temporarily-unavailable
-            {"type":"generate_ok"}                           | id is missing
             """)
     void aVerdictOfMaelstromStaysWithAWarningThatNamesTheCause(String response, String cause) {
         Outcome outcome = ids((node, request) -> node.reply(request, (ObjectNode) Json.parse(response)))
                 .run();
         assertEquals(Status.VALID, outcome.status());
         assertTrue(outcome.warnings().toString().contains(cause), outcome::toString);
+    }
+
+    @Test
+    void aMalformedResponseFailsUnlessMaelstromsVerdictIsWanted() {
+        Simulation malformed = ids((node, request) -> node.reply(request, Json.body("generate_ok")));
+
+        Outcome outcome = malformed.run();
+
+        assertEquals(Status.INVALID, outcome.status());
+        assertTrue(outcome.toString().contains("id is missing"), outcome::toString);
+        assertEquals(Status.VALID, malformed.strict(false).run().status());
     }
 
     @Test

@@ -197,12 +197,12 @@ class ExplanationsIT {
     }
 
     @Test
-    void transactionsThatPassWithoutReplicationGetAWarningInTheCsv() throws IOException {
+    void transactionsWithoutReplicationAreUndecidedAndTheCsvSaysWhy() throws IOException {
         String options = "{node-count: 2, rate: 200, time-limit: 1, consistency-models: read-committed}";
         String screen = run("txn-rw-register", node("transactions-pass-without-replication"), options);
 
         String warning = "No node ever read a value that was written through another node";
-        assertSays(screen, "✓ valid", warning);
+        assertSays(screen, "? unknown", "1 undecided", warning);
         try (Stream<Path> files = Files.walk(Path.of(results()))) {
             assertSays(
                     Files.readString(files.filter(file -> file.endsWith("cells.csv"))

@@ -268,14 +268,14 @@ final class HuntChecklistIT {
         assertItem(Status.PASSED, hunt, Kind.SELF_RACE, "product");
         screens(hunt).forEach(text -> assertFalse(text.contains("[31m"), text));
 
-        glomers(1, "run", "x.yaml", "-j 1");
+        glomers(4, "run", "x.yaml", "-j 1");
         Files.writeString(Files.createDirectory(folder.resolve("regressions")).resolve("buy.txt"), """
                 #: bug request-race in buy + buy
                 test -w ../x.yaml --system ../x.yaml --concurrency 2
                 0 client 0 buy  # succeeded
                 0 client 1 buy  # succeeded
                 """);
-        glomers(1, "run", "regressions", "-j 1");
+        glomers(4, "run", "regressions", "-j 1");
         assertTrue(screen.contains("could not judge"), screen);
     }
 

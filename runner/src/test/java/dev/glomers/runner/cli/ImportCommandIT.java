@@ -189,7 +189,7 @@ final class ImportCommandIT {
     }
 
     @Test
-    void aVerdictThatOursDiffersFromIsKeptWithOursBesideIt() throws IOException {
+    void aPassThatOurCheckersDisputeIsUndecided() throws IOException {
         store(project, FIRST, "x", "true");
 
         Printed printed = take(project);
@@ -198,7 +198,8 @@ final class ImportCommandIT {
                 printed.out().contains("Of 1 verdict, 1 differs from the verdict of Glomers' checkers."),
                 printed.out());
         CellRecord cell = onlyRun().cells().get(0);
-        assertEquals(CellStatus.VALID, cell.status());
+        assertEquals(CellStatus.UNKNOWN, cell.status());
+        assertEquals(CellStatus.VALID, cell.maelstromVerdict());
         assertTrue(cell.warnings().get(0).text().startsWith("Glomers' checkers reach a different verdict (version "));
         assertTrue(
                 cell.warnings().get(0).text().contains("): invalid. 1 response was not the echo"),

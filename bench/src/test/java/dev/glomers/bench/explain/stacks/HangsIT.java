@@ -257,7 +257,7 @@ class HangsIT {
 
         assertNotEquals(Status.HUNG, result.status());
         assertTrue(
-                result.warnings().stream().anyMatch(warning -> warning.kind() == Warning.Kind.HANG),
+                result.warnings().stream().anyMatch(warning -> warning.kind() == Warning.Kind.SUSPECTED_HANG),
                 result.warnings()::toString);
     }
 
