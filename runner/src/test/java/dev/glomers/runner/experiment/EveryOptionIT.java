@@ -135,6 +135,8 @@ final class EveryOptionIT {
         return switch (option) {
             case STRICT, AVAILABILITY, CONSISTENCY_MODELS, LOG_STDERR, LOG_NET_SEND, LOG_NET_RECV -> true;
             case CLOCK_DRIFT, STARTUP_TIMEOUT, STALE_READS -> true;
+            // It shows only if a client gets a new key that already has a committed offset.
+            case POLL_FROM_COMMITTED -> setting == Setting.KAFKA;
             case LATENCY, LATENCY_DIST -> isQuiet;
             case OVERTAKING -> isQuiet || setting == Setting.WITHOUT_LATENCY;
             case TIME_LIMIT, WIND_DOWN, STALL -> setting == Setting.WITHOUT_REQUESTS;
