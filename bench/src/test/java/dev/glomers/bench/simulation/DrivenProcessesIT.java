@@ -87,6 +87,10 @@ class DrivenProcessesIT {
                     }
                     sim.runFor(Duration.ofSeconds(2));
                     assertEquals(List.of(), sim.client("n1").call("read").value());
+                    // A node listens only from its own third element on.
+                    for (int element = 4; element < 7; element++) {
+                        sim.client("n1").call("add", element);
+                    }
                     sim.resetConnections("n0");
                     sim.recoverAndFinish();
                 });
