@@ -7,7 +7,7 @@
 (when glomers.patching/known-release?
   (require 'glomers.readers 'glomers.teardown 'glomers.nemeses)
   (when (Boolean/getBoolean "glomers.traced")
-    (require 'glomers.pipes 'glomers.starts 'glomers.hops))
+    (require 'glomers.pipes 'glomers.starts 'glomers.hops 'glomers.lateness))
   (when (System/getenv "GLOMERS_STORAGE")
     (require 'glomers.launch)))
 

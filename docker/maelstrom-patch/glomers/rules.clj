@@ -15,3 +15,5 @@
 (def late-read-share (double (constant "late-read-share" 0)))
 (def wake-up-nanos (long (constant "wake-up-nanos" 0)))
 (def after-init-nanos (long (constant "after-init-nanos" 0)))
+(def lateness-share (double (constant "lateness-share" 0)))
+(def max-mean-lateness-nanos (long (constant "max-mean-lateness-nanos" 0)))

@@ -66,7 +66,7 @@ class ShrinkIT {
         assertTrue(shrunk.console().contains("\nFails: "), shrunk::toString);
         assertTrue(
                 Files.readString(directory.resolve("shrunk.txt"))
-                        .contains(" --no-strict --fault-model 6 -- --strategy star\n"),
+                        .contains(" --no-strict --fault-model 7 -- --strategy star\n"),
                 shrunk::toString);
 
         BenchRun.of(directory, "test -w echo --program echo --time-limit 1 --seed 1");

@@ -164,7 +164,7 @@ final class RegressionIT {
     void aRequestThatTheFileDoesNotExpectToSucceedCausesNoWarning() throws IOException {
         String text = """
             #: bug impossible-read
-            test -w g-counter --program g-counter --node-count 1 --fault-model 6
+            test -w g-counter --program g-counter --node-count 1 --fault-model 7
             100 client 0 add 1
             10200 client 0 read nil {:final? true}  # succeeded
             """;

@@ -475,8 +475,12 @@ final class Schedule {
         if (plan.rate() == 0) {
             return Generators.sleep(plan.timeLimitSeconds());
         }
-        return plan.settings().load().hasBursts()
-                ? Generators.bursts(times, 1 / plan.rate(), ops)
+        if (plan.settings().load().hasBursts()) {
+            return Generators.bursts(times, 1 / plan.rate(), ops);
+        }
+        // On the real clock, the clients are late by themselves.
+        return plan.workload().isOfMaelstrom() && plan.clock() == TestPlan.Clock.VIRTUAL
+                ? Generators.staggerWithLateness(times, 1 / plan.rate(), ops)
                 : Generators.stagger(times, 1 / plan.rate(), ops);
     }
 

@@ -2,6 +2,7 @@ package dev.glomers.bench.sim;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.random.RandomGenerator;
 
 /**
  * The rules of time and threads that both engines apply, so that a node in virtual time meets what it would meet on the
@@ -39,6 +40,16 @@ public final class EngineRules {
     public static final long AFTER_INIT_NANOS = 20_000_000;
 
     /**
+     * Jepsen sleeps until the next request is due, wakes up late, and counts the next interval from that moment. So the
+     * plain Maelstrom sends fewer requests than its rate says, and a node that gossips on a timer needs more messages per
+     * op. The lateness is exponentially distributed. Its mean is this share of the wait, and at most {@link
+     * #MAX_MEAN_LATENESS_NANOS}. Short waits thus stay short, and requests overlap at high rates.
+     */
+    public static final double LATENESS_SHARE = 0.1;
+
+    public static final long MAX_MEAN_LATENESS_NANOS = 500_000;
+
+    /**
      * A node sees as many processors as a laptop has, although only one of its threads runs at a time. Runtimes size their
      * thread pools by this number, and a pool starves if as many tasks block as it has threads.
      */
@@ -50,6 +61,12 @@ public final class EngineRules {
 
     private EngineRules() {}
 
+    /** Draws how late a client of one of Maelstrom's workloads sends the request for which it has waited this long. */
+    public static long latenessNanos(long waitNanos, RandomGenerator random) {
+        double meanNanos = Math.min(LATENESS_SHARE * waitNanos, MAX_MEAN_LATENESS_NANOS);
+        return (long) (meanNanos * -StrictMath.log(1 - random.nextDouble()));
+    }
+
     /** The options that give the constants to Maelstrom's JVM, where {@code rules.clj} reads them. */
     public static List<String> patchOptions() {
         return List.of(
@@ -57,6 +74,8 @@ public final class EngineRules {
                 option("block-bytes", BLOCK_BYTES),
                 option("early-read-share", EARLY_READ_SHARE),
                 option("late-read-share", LATE_READ_SHARE),
+                option("lateness-share", LATENESS_SHARE),
+                option("max-mean-lateness-nanos", MAX_MEAN_LATENESS_NANOS),
                 option("mean-extra-hop-nanos", MEAN_EXTRA_HOP_NANOS),
                 option("min-hop-nanos", MIN_HOP_NANOS),
                 option("wake-up-nanos", WAKE_UP_NANOS));

@@ -8,7 +8,7 @@ import java.util.Optional;
  */
 public record FaultModel(int version) {
     /** Today's rules. */
-    public static final FaultModel LATEST = new FaultModel(6);
+    public static final FaultModel LATEST = new FaultModel(7);
 
     /** The value of the option {@code fault-model}. */
     public String label() {

@@ -1,5 +1,6 @@
 package dev.glomers.bench.workload.generator;
 
+import dev.glomers.bench.sim.EngineRules;
 import dev.glomers.bench.support.Seed;
 import dev.glomers.checkers.history.Op;
 import java.util.ArrayList;
@@ -77,17 +78,23 @@ public final class Generators {
 
     /** Delays ops by random intervals, uniform between 0 and twice the mean, for all threads together. */
     public static Generator stagger(Seed seed, double meanSeconds, Generator generator) {
-        return new Stagger(seed, nanos(2 * meanSeconds), -1, generator);
+        return new Stagger(seed, nanos(2 * meanSeconds), false, -1, generator);
     }
 
-    /** The same, but the first op does not come at the time 0. It comes at a random time before the mean. */
+    /** The same, but each interval is longer by {@link EngineRules#latenessNanos}, as it is on the plain Maelstrom. */
+    public static Generator staggerWithLateness(Seed seed, double meanSeconds, Generator generator) {
+        return new Stagger(seed, nanos(2 * meanSeconds), true, -1, generator);
+    }
+
+    /** Like {@link #stagger}, but the first op does not come at the time 0. It comes at a random time before the mean. */
     public static Generator staggerLate(Seed seed, double meanSeconds, Generator generator) {
-        return new Stagger(seed, nanos(2 * meanSeconds), seed.fork("first").below(nanos(meanSeconds) + 1), generator);
+        long firstNanos = seed.fork("first").below(nanos(meanSeconds) + 1);
+        return new Stagger(seed, nanos(2 * meanSeconds), false, firstNanos, generator);
     }
 
     /** The same, but the first op comes no earlier than this time of the history. */
     public static Generator staggerFrom(Seed seed, double meanSeconds, double firstSeconds, Generator generator) {
-        return new Stagger(seed, nanos(2 * meanSeconds), firstSeconds > 0 ? nanos(firstSeconds) : -1, generator);
+        return new Stagger(seed, nanos(2 * meanSeconds), false, firstSeconds > 0 ? nanos(firstSeconds) : -1, generator);
     }
 
     /** Has the mean rate of {@link #stagger}, but starts several ops at the same moment. */
@@ -196,7 +203,8 @@ public final class Generators {
     }
 
     /** {@code dueNanos} is below zero until the first op. */
-    private record Stagger(Seed seed, long spreadNanos, long dueNanos, Generator generator) implements Generator {
+    private record Stagger(Seed seed, long spreadNanos, boolean isLate, long dueNanos, Generator generator)
+            implements Generator {
         @Override
         public Step next(Context context) {
             Step step = generator.next(context);
@@ -205,8 +213,10 @@ public final class Generators {
             }
             long due = dueNanos < 0 ? context.timeNanos() : dueNanos;
             long time = Math.max(due, emit.plan().timeNanos());
-            long next = time + (spreadNanos == 0 ? 0 : seed.below(spreadNanos));
-            return new Step.Emit(emit.plan().at(time), new Stagger(seed.next(), spreadNanos, next, emit.generator()));
+            long wait = spreadNanos == 0 ? 0 : seed.below(spreadNanos);
+            long lateness = isLate ? EngineRules.latenessNanos(wait, seed.fork("lateness").stream()) : 0;
+            Generator rest = new Stagger(seed.next(), spreadNanos, isLate, time + wait + lateness, emit.generator());
+            return new Step.Emit(emit.plan().at(time), rest);
         }
 
         @Override
@@ -216,7 +226,7 @@ public final class Generators {
 
         @Override
         public Generator update(Context context, Op op) {
-            return updated(this, generator, context, op, after -> new Stagger(seed, spreadNanos, dueNanos, after));
+            return updated(this, generator, context, op, after -> new Stagger(seed, spreadNanos, isLate, dueNanos, after));
         }
     }
 
