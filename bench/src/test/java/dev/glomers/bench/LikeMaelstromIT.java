@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Starts, hops and the first kill have the times that they have on Maelstrom 0.2.4, where the figures here were measured. */
+/** Starts, requests, hops and the first kill have the times that they have on Maelstrom 0.2.4, where the figures here were measured. */
 class LikeMaelstromIT {
     private static final long MILLI = 1_000_000;
     private static final String GOSSIP =
@@ -62,6 +62,29 @@ class LikeMaelstromIT {
                 millis,
                 medianStableMillis(
                         run(GOSSIP + "--node-count " + nodes + " --program broadcast -- --strategy gossip")));
+    }
+
+    /** The figures are for two quiet cores. The first is the median of five tests, and has their 25 final reads. */
+    @Tag("short")
+    @ParameterizedTest
+    @CsvSource({
+        "-w broadcast --program broadcast --node-count 25 --latency 100 --rate 100 --time-limit 20, 1960",
+        "-w unique-ids --program unique-ids --node-count 3 --rate 1000 --time-limit 30, 27435"
+    })
+    void clientsSendAsManyRequestsAsOnThePlainMaelstrom(String options, double ops) {
+        BenchRun run = run("test --seed 1 " + options);
+
+        assertEquals(ops, Double.parseDouble(run.result("stats", "count")), 0.04 * ops);
+    }
+
+    /** The plain Maelstrom gave 20.2 to 21.6 in five tests. Clients that are never late bring it below 20. */
+    @Test
+    void gossipOnATimerMissesTheLimitOfChallenge3eAsOnThePlainMaelstrom() {
+        BenchRun run = run(
+                "test -w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100 --seed 1" + node("rounds.py"));
+
+        assertEquals(0, run.exitCode(), run::toString);
+        assertEquals(20.9, Double.parseDouble(run.result("net", "servers", "msgs-per-op")), 0.7);
     }
 
     /** A request waits behind the next message of any peer, so this latency shows how far apart the nodes tick. */

@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli;
 
+import dev.glomers.bench.scenario.Event;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -120,10 +121,51 @@ final class FaultsFromIT {
         assertRefused(start(EXPERIMENT + "matrix: {latency: [1, 2]}", "--faults-from=played"), "none of these tests");
     }
 
+    private static List<Event> requests(Run run) {
+        StoreReader reader = new StoreReader(Optional.of(store(run)), store(run).resolveSibling("console.txt"));
+        return FaultScript.withRequests(reader.history().orElseThrow(), 3, 4)
+                .requests()
+                .orElseThrow()
+                .events();
+    }
+
+    @Test
+    void anotherSeedSendsTheRecordedRequestsUnlessItsLoadDiffers() throws IOException {
+        Run source = runOf(start(EXPERIMENT, "--label=source", "--seed=1"));
+        List<Event> recorded = requests(source);
+
+        Printed printed = start(EXPERIMENT, "--faults-from=source", "--seed=2");
+        Run played = runOf(printed);
+        CellRecord cell = played.cells().get(0);
+
+        assertEquals(recorded, requests(played));
+        assertEquals(source.cells().get(0).metrics().get("ops"), cell.metrics().get("ops"), "with the final reads");
+        assertTrue(printed.out().replaceAll("\\s+", " ").contains("and the requests in 1."), printed::toString);
+
+        Run faster = runOf(start(EXPERIMENT, "--faults-from=source", "--seed=2", "--rate=40"));
+        assertTrue(requests(faster).size() > 2 * recorded.size());
+        assertTrue(PlayedFaults.script(faster.cells().get(0)).isPresent());
+
+        for (Run run : List.of(source, played)) {
+            String name = "trial/" + run.manifest().runId();
+            assertEquals(
+                    0, Printed.by("clean", "--stores", "--yes", name, results()).exitCode());
+        }
+        String command = RerunCommands.of(cell, played.manifest(), played.directory())
+                .get(0)
+                .glomers();
+        assertFalse(command.contains(" client "), command);
+        List<String> words =
+                ShellWords.split(command.substring(command.indexOf(" run "))).orElseThrow();
+        assertEquals(recorded, requests(runOf(Printed.by(words))));
+    }
+
     @Test
     void aScriptHasOnlyFaultsThatTheNemesisNames() throws IOException {
         assertRefused(start(EXPERIMENT, "--nemesis-script=100 kill n0"), "add kill to nemesis");
         assertRefused(start(EXPERIMENT, "--nemesis-script=100 client 0 read"), "write only faults");
+        Printed unknownClient = start(EXPERIMENT, "--nemesis-script=9 start-partition :one; 20 client 7 read");
+        assertTrue(unknownClient.toString().contains("there is no client 7"), unknownClient::toString);
         assertRefused(start(EXPERIMENT, "--nemesis-script=100 start-partiton"), "did you mean start-partition");
     }
 }

@@ -1,5 +1,7 @@
 package dev.glomers.runner.engine;
 
+import dev.glomers.bench.sim.EngineRules;
+import java.util.Map;
 import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -109,6 +111,46 @@ final class MaelstromFaultsIT {
                 !name.equals("partition"),
                 Files.readString(onMaelstrom.directory().resolve("report.md"))
                         .contains("the patch of Glomers adds " + name));
+    }
+
+    @Test
+    void withMaelstromsRequestsTheSimulatorMeasuresItsLatencyUnderAPartition() throws IOException {
+        String experiment = """
+                question: Do the engines agree under a partition?
+                workload: broadcast
+                node: %s
+                options:
+                  {node-count: 5, latency: 100, rate: 10, time-limit: 4, nemesis: partition, nemesis-interval: 2, nemesis-timing: regular}
+                repeats: 3
+                """.formatted(NODES.resolve("shares.py"));
+
+        Run onMaelstrom = run(experiment, "--engine=local", "--label=maelstrom");
+        Run onSimulator = run(experiment, "--faults-from=maelstrom");
+
+        for (int i = 0; i < 3; i++) {
+            Map<String, Double> real = onMaelstrom.cells().get(i).metrics();
+            Map<String, Double> simulated = onSimulator.cells().get(i).metrics();
+            assertEquals(real.get("ops"), simulated.get("ops"));
+            double ratio = Objects.requireNonNull(real.get("stable-latency.p95"))
+                    / Objects.requireNonNull(simulated.get("stable-latency.p95"));
+            assertTrue(ratio > 0.8 && ratio < 1.25, real + " against " + simulated);
+        }
+    }
+
+    /** Clients that are never late would send 6,000 requests, and chance adds or takes about 45. */
+    @Test
+    void clientsAreAsLateOnMaelstromAsOnTheSimulator() throws IOException {
+        String experiment = """
+                question: How many requests do the clients send?
+                workload: echo
+                node: {program: echo}
+                options: {node-count: 3, rate: 1000, time-limit: 6}
+                """;
+
+        for (String engine : List.of("--engine=local", "--engine=simulator")) {
+            Double ops = run(experiment, engine).cells().get(0).metrics().get("ops");
+            assertEquals(6000 / (1 + EngineRules.LATENESS_SHARE), Objects.requireNonNull(ops), 200, engine);
+        }
     }
 
     @Test

@@ -9,12 +9,14 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 
 /**
- * The value of the option {@code nemesis-script}: the faults of a scenario, with semicolons between their lines. Unlike
- * a scenario file, it leaves the ops to the workload, and fits into the command that reproduces a test.
+ * The value of the option {@code nemesis-script}: the faults of a scenario, with semicolons between their lines. It may
+ * also have the requests that the clients send during these faults. Unlike a scenario file, it leaves the recovery and
+ * the final ops to the workload, and fits into the record of a test.
  *
- * <p>That also suits the replay of Maelstrom's faults from a published run, which has no stores that could hold a file.
+ * <p>That also suits the replay of Maelstrom's tests from a published run, which has no stores that could hold a file.
  */
 public record FaultScript(List<Event> events) {
     public static final FaultScript NONE = new FaultScript(List.of());
@@ -27,24 +29,39 @@ public record FaultScript(List<Event> events) {
 
     /** The faults that a history of Maelstrom or of the simulator records, with their times and targets. */
     public static FaultScript of(History history) {
-        return new FaultScript(Scenario.of(List.of(), 0, history, 1, List.of(), List.of()).events().stream()
-                .filter(Event::isFault)
+        return new FaultScript(eventsOf(history, 1)).withoutRequests();
+    }
+
+    /** The faults of a history, and its requests before the time limit. Empty if it has no faults. */
+    public static FaultScript withRequests(History history, int clients, long timeLimitSeconds) {
+        List<Event> events = eventsOf(history, clients);
+        if (events.stream().noneMatch(Event::isFault)) {
+            return NONE;
+        }
+        // As in Jepsen, the time limit counts from the first op.
+        long endNanos = events.get(0).timeNanos() + TimeUnit.SECONDS.toNanos(timeLimitSeconds);
+        return new FaultScript(events.stream()
+                .filter(event -> event.isFault() || event.timeNanos() < endNanos)
                 .toList());
     }
 
-    /** @throws ScenarioException if the text has anything but faults */
+    private static List<Event> eventsOf(History history, int clients) {
+        return Scenario.of(List.of(), 0, history, clients, List.of(), List.of()).events();
+    }
+
+    /** @throws ScenarioException if the text has no fault, or anything but faults and requests */
     public static FaultScript parse(String text) {
         if (text.isEmpty()) {
             return NONE;
         }
         Scenario read = Scenario.read(NAME, text.replace(';', '\n'));
-        List<Event> faults = read.events().stream()
-                .filter(event -> event.isFault() && !event.isPreemption())
-                .toList();
-        if (faults.isEmpty() || !read.equals(scenario(faults))) {
-            throw new ScenarioException("write only faults here; ops and rules for messages need a scenario file");
+        List<Event> events =
+                read.events().stream().filter(event -> !event.isPreemption()).toList();
+        if (events.stream().noneMatch(Event::isFault) || !read.equals(scenario(events))) {
+            throw new ScenarioException(
+                    "write only faults here, with or without requests; anything else needs a scenario file");
         }
-        return new FaultScript(faults);
+        return new FaultScript(events);
     }
 
     /** Why {@link #parse} refuses a text. Empty if it does not. */
@@ -57,18 +74,28 @@ public record FaultScript(List<Event> events) {
         }
     }
 
-    private static Scenario scenario(List<Event> faults) {
-        return new Scenario(NAME, List.of(), OptionalLong.empty(), faults, List.of());
+    private static Scenario scenario(List<Event> events) {
+        return new Scenario(NAME, List.of(), OptionalLong.empty(), events, List.of());
     }
 
     public boolean isEmpty() {
         return events.isEmpty();
     }
 
+    public FaultScript withoutRequests() {
+        return new FaultScript(events.stream().filter(Event::isFault).toList());
+    }
+
+    /** The scenario of the clients' ops. Empty if the script leaves them to the workload. */
+    public Optional<Scenario> requests() {
+        List<Event> requests = events.stream().filter(event -> !event.isFault()).toList();
+        return requests.isEmpty() ? Optional.empty() : Optional.of(scenario(requests));
+    }
+
     /** The kinds of faults that the script begins. */
     public List<Fault> kinds() {
         return Arrays.stream(Fault.values())
-                .filter(kind -> events.stream().anyMatch(event -> event.f().equals(kind.begins())))
+                .filter(kind -> events.stream().anyMatch(event -> event.isFault() && event.f().equals(kind.begins())))
                 .toList();
     }
 

@@ -62,8 +62,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides the operations, the faults and the delivery of messages in one attempt. By default, all of them are drawn
- * from the plan's seed. A scenario can fix the deliveries, or everything, and {@code nemesis-script} only the faults. A
- * {@link Driver} decides the operations and faults while the test runs.
+ * from the plan's seed. A scenario can fix the deliveries, or everything, and {@code nemesis-script} the faults and the
+ * requests during them. A {@link Driver} decides the operations and faults while the test runs.
  */
 final class Schedule {
     private final TestPlan plan;
@@ -74,6 +74,9 @@ final class Schedule {
     private final @Nullable ScenarioPlayer script;
     /** What decides the faults in place of the seed: that scenario, or else the plan's {@code nemesis-script}. */
     private final @Nullable ScenarioPlayer faultScript;
+
+    /** Present if the plan's {@code nemesis-script} also decides the requests before the time limit. */
+    private final @Nullable ScenarioPlayer requestScript;
 
     private final Optional<DeliveryRecorder> deliveries;
     private final Optional<Driver> driver;
@@ -135,6 +138,10 @@ final class Schedule {
                         plan.nodes(),
                         services,
                         plan.concurrency());
+        Optional<Scenario> requests = script == null ? random.script().requests() : Optional.empty();
+        this.requestScript = requests.isPresent()
+                ? new ScenarioPlayer(requests.get(), plan.nodes(), services, plan.concurrency())
+                : null;
         boolean isTriggered = random.timing() == FaultTiming.MESSAGES && faultScript == null && !random.isEmpty();
         this.triggers = isTriggered
                 ? new MessageTriggers(loop, plan.victims(), random.intervalSeconds(), seed.fork("moments"))
@@ -380,7 +387,7 @@ final class Schedule {
 
     /** Lets a client's worker explain the exceptions that an op of a scenario causes if the workload has no such op. */
     Worker clientWorker(Worker worker, Workload workload) {
-        ScenarioPlayer player = script;
+        ScenarioPlayer player = script == null ? requestScript : script;
         if (player == null) {
             Worker guarded = plan.canAvoidFaults() ? reportingSuccesses(worker) : worker;
             return episodes == null ? guarded : reportingOps(guarded, workload, episodes);
@@ -446,7 +453,9 @@ final class Schedule {
         Faults timed = episodes == null ? triggered : episodes.of(created);
         Generator faultOps = faultScript == null ? afterWarmup(timed.generator()) : faultScript.events(workload.rule());
         Seed times = seed.fork("plan");
-        Generator ops = paced(times.fork("rate"), workload.generator());
+        Generator ops = requestScript == null
+                ? paced(times.fork("rate"), workload.generator())
+                : requestScript.events(workload.rule());
         Generator main = Generators.timeLimit(
                 plan.timeLimitSeconds(),
                 episodes == null ? () -> 0 : episodes::extensionNanos,

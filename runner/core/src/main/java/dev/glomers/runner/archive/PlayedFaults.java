@@ -1,5 +1,6 @@
 package dev.glomers.runner.archive;
 
+import java.util.regex.Pattern;
 import dev.glomers.bench.plan.TestOption;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,9 @@ public final class PlayedFaults {
 
     public static final String FLAG = "--" + TestOption.NEMESIS_SCRIPT.label();
 
+    /** How a client's op begins in a script. */
+    private static final Pattern REQUEST = Pattern.compile("(^|; )[0-9.]+ client ");
+
     private PlayedFaults() {}
 
     /** The run whose nemesis chose the faults of this one, as {@code EXPERIMENT/RUN-ID}. That is usually itself. */
@@ -22,6 +26,15 @@ public final class PlayedFaults {
 
     public static RunManifest withOrigin(RunManifest run, String origin) {
         return run.withProvenance(new TreeMap<>(Map.of(FACT, origin)));
+    }
+
+    /** Whether the cell's script also has its requests, which make it too long for a command line. */
+    public static boolean hasRequests(CellRecord cell) {
+        return script(cell).filter(PlayedFaults::hasRequests).isPresent();
+    }
+
+    public static boolean hasRequests(String script) {
+        return REQUEST.matcher(script).find();
     }
 
     /** The cell's {@code nemesis-script}; empty if its seed chose its faults. */

@@ -35,7 +35,7 @@ public final class TrimmedCell {
         PICTURES.forEach(name -> Removal.remove(cell.resolve(Archive.STORE).resolve(name)));
     }
 
-    /** For an example node, whose record is enough for a replay. The faults stay, for {@code --faults-from}. */
+    /** For an example node, whose record is enough for a replay. The faults and requests stay, for {@code --faults-from}. */
     public static void removeStore(Path cell, String faultScript) {
         AtomicFile.write(cell.resolve(MARKER), "");
         AtomicFile.write(cell.resolve(FAULTS), faultScript);
@@ -43,7 +43,7 @@ public final class TrimmedCell {
         Removal.remove(cell.resolve("console.txt"));
     }
 
-    /** The script of the faults that {@link #removeStore} has kept. */
+    /** The script that {@link #removeStore} has kept. */
     public static Optional<String> faults(Path cell) {
         return IfReadable.get(() -> Files.readString(cell.resolve(FAULTS)));
     }

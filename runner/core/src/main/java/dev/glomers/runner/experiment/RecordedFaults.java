@@ -1,5 +1,6 @@
 package dev.glomers.runner.experiment;
 
+import dev.glomers.bench.workload.Workloads;
 import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 
@@ -14,6 +15,7 @@ import dev.glomers.runner.archive.PlayedFaults;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.TrimmedCell;
 import dev.glomers.runner.support.UserError;
+import dev.glomers.checkers.history.History;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -21,11 +23,23 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Gives cells the faults that the cells with the same ids had in an archived run. */
+/**
+ * Gives cells the faults that the cells with the same ids had in an archived run, and the requests during these faults.
+ * Under a fault, a few reads decide a latency, so with other requests a comparison would mostly show chance.
+ */
 public final class RecordedFaults {
     /** Faults only fit a test that agrees with theirs in these options. */
     private static final List<TestOption> CONDITIONS =
             List.of(TestOption.NODE_COUNT, TestOption.NEMESIS, TestOption.TIME_LIMIT);
+
+    /** A test that differs in one of these options asks for other requests, so it gets only the faults. */
+    private static final List<TestOption> LOAD = List.of(
+            TestOption.CONCURRENCY,
+            TestOption.RATE,
+            TestOption.BURSTS,
+            TestOption.KEY_COUNT,
+            TestOption.MAX_TXN_LENGTH,
+            TestOption.MAX_WRITES_PER_KEY);
 
     private final Run run;
     private final Map<String, CellRecord> recorded = new TreeMap<>();
@@ -45,7 +59,7 @@ public final class RecordedFaults {
     }
 
     /**
-     * The cell with the recorded faults. It stays as it is if it has no nemesis, or if the run has not tested it.
+     * The cell with the recorded faults and requests. It stays as it is if it has no nemesis, or if the run has not tested it.
      *
      * @throws UserError if the faults do not fit the cell, or if the run no longer has them
      */
@@ -55,32 +69,46 @@ public final class RecordedFaults {
             return cell;
         }
         for (TestOption option : CONDITIONS) {
-            String there =
-                    OptionRules.normal(option, twin.parameters().getOrDefault(option.label(), option.defaultValue()));
-            if (!there.equals(OptionRules.normal(option, cell.option(option)))) {
+            if (!agree(option, twin, cell)) {
                 throw new UserError(
                         "--faults-from: found that the test %s had another %s in that run\n    expected %s, as here; name a run of this version of the experiment"
                                 .formatted(cell.id(), option.label(), cell.option(option)));
             }
         }
-        String script = PlayedFaults.script(twin)
+        FaultScript script = PlayedFaults.script(twin)
                 .or(() -> TrimmedCell.faults(Archive.cellFolder(run.directory(), twin.id())))
-                .orElseGet(() -> fromHistory(twin));
-        return script.isEmpty() ? cell : withScript(cell, script);
+                .map(FaultScript::parse)
+                .orElseGet(() -> fromHistory(twin, cell));
+        boolean hasSameLoad = cell.workload().equals(twin.parameters().get("workload"))
+                && LOAD.stream().allMatch(option -> agree(option, twin, cell));
+        return script.isEmpty() ? cell : withScript(cell, (hasSameLoad ? script : script.withoutRequests()).text());
+    }
+
+    private static boolean agree(TestOption option, CellRecord twin, Cell cell) {
+        String there = twin.parameters().getOrDefault(option.label(), option.defaultValue());
+        return OptionRules.normal(option, there).equals(OptionRules.normal(option, cell.option(option)));
     }
 
     /** Empty if the test had no faults, or ended without a history. */
-    private String fromHistory(CellRecord cell) {
-        Path directory = Archive.cellFolder(run.directory(), cell.id());
-        Optional<FaultScript> script = new StoredRun(
+    private FaultScript fromHistory(CellRecord twin, Cell cell) {
+        Path directory = Archive.cellFolder(run.directory(), twin.id());
+        Optional<History> history = new StoredRun(
                         Optional.of(directory.resolve("store")), directory.resolve("console.txt"), TestContext.NONE)
-                .history()
-                .map(FaultScript::of);
-        if (script.isEmpty() && cell.status().isVerdict()) {
+                .history();
+        if (history.isEmpty() && twin.status().isVerdict()) {
             throw new UserError("--faults-from: found no history in " + directory
                     + "\n    expected a run that still has its stores, or one that was made with --faults-from");
         }
-        return script.orElse(FaultScript.NONE).text();
+        return history.map(it -> scriptOf(it, cell)).orElse(FaultScript.NONE);
+    }
+
+    /** What a history of this cell gives to replay. The requests of a user's own workload can depend on the responses. */
+    public static FaultScript scriptOf(History history, Cell cell) {
+        if (!Workloads.names().contains(cell.workload())) {
+            return FaultScript.of(history);
+        }
+        int clients = cell.withAnyProgram().test(0).plan().concurrency();
+        return FaultScript.withRequests(history, clients, (long) cell.number(TestOption.TIME_LIMIT));
     }
 
     /** The script does not become a parameter, so that the cell stays in the group of its repeats. */

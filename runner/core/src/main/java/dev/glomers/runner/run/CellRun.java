@@ -1,5 +1,6 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.runner.experiment.RecordedFaults;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.SavedStores;
 import dev.glomers.bench.scenario.FaultScript;
@@ -225,7 +226,7 @@ record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
                         test.result()
                                 .test()
                                 .history()
-                                .map(FaultScript::of)
+                                .map(history -> RecordedFaults.scriptOf(history, cell))
                                 .orElse(FaultScript.NONE)
                                 .text());
             } else {

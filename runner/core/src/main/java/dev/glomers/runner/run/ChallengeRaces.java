@@ -1,5 +1,6 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.runner.experiment.RecordedFaults;
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.program.Launchers;
@@ -102,7 +103,8 @@ public final class ChallengeRaces {
 
     /** The cell as such a test. It keeps its number of nodes, since a solution may rely on that. */
     static Cell testOf(Cell cell, boolean preempts) {
-        return cell.withoutLimits()
+        return RecordedFaults.withScript(cell, "")
+                .withoutLimits()
                 .withOptions(Map.of(
                         TestOption.PREEMPT, Boolean.toString(preempts),
                         TestOption.TIME_LIMIT, Integer.toString(seconds(cell)),

@@ -28,6 +28,7 @@ public final class SampleCells {
     private final List<PublishedRecord> records = new ArrayList<>();
     private final List<CellWarning> warnings = new ArrayList<>();
     private String name = "";
+    private String script = "";
     private CellStatus status = CellStatus.VALID;
     private @Nullable Integer exitCode = 0;
     private String explanation = "";
@@ -84,6 +85,12 @@ public final class SampleCells {
     /** Takes all figures away again. */
     public SampleCells withoutFigures() {
         metrics.clear();
+        return this;
+    }
+
+    /** Gives the test a {@code nemesis-script}, which is none of its parameters. */
+    public SampleCells playing(String itsScript) {
+        script = itsScript;
         return this;
     }
 
@@ -186,6 +193,9 @@ public final class SampleCells {
             argv.add("--" + key);
             argv.add(value);
         });
+        if (!script.isEmpty()) {
+            argv.addAll(List.of(PlayedFaults.FLAG, script));
+        }
         return argv;
     }
 }

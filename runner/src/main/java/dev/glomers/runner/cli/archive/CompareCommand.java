@@ -229,7 +229,10 @@ public final class CompareCommand extends ArchiveCommand {
                     "--fidelity: found " + Plural.of(names.size(), "run")
                             + ", or another flag\n    expected a run on Maelstrom, a run on the simulator, and at most --output");
         }
-        ComparisonReport report = compare(ComparisonReport.USUAL_METRICS, OptionalDouble.empty());
+        // The number of operations shows whether the engines' clients keep the same pace.
+        List<Metric> compared = new ArrayList<>(ComparisonReport.USUAL_METRICS);
+        compared.add(Metric.OPS);
+        ComparisonReport report = compare(compared, OptionalDouble.empty());
         RunManifest first = report.baseRun().manifest();
         RunManifest second = report.runs().get(0).run().manifest();
         String found = HarnessKind.shown(first.harness()) + " and then " + HarnessKind.shown(second.harness());

@@ -25,14 +25,14 @@ final class FaultFlags {
     @Option(
             names = "--faults-from",
             paramLabel = "RUN",
-            description = "On the simulator, give each test the faults that it had in this run, such as one on"
-                    + " Maelstrom. Tests that the run lacks get their faults from their seeds.")
+            description = "On the simulator, give each test with a nemesis the faults and requests that it had in this"
+                    + " run, such as one on Maelstrom. Tests that the run lacks get them from their seeds.")
     private @Nullable String source;
 
     /** Present once {@link #applyTo} has read the source. */
     private Optional<String> origin = Optional.empty();
 
-    /** The commands that reproduce one cell of such a run have {@code --nemesis-script}, so that they need no archive. */
+    /** If a cell has played only faults, the commands that reproduce it have {@code --nemesis-script}. */
     Experiment applyTo(Experiment experiment, ArchiveOption archive, CommandSpec command) {
         List<Cell> cells = experiment.cells();
         String given = OptionFlags.written(command).get(TestOption.NEMESIS_SCRIPT);
@@ -67,14 +67,16 @@ final class FaultFlags {
         return RecordedFaults.withScript(cell, text);
     }
 
-    /** Says how many of the cells play recorded faults. Empty without {@code --faults-from}. */
+    /** Says how many of the cells play recorded faults and requests. Empty without {@code --faults-from}. */
     Optional<String> describe(List<Cell> cells) {
         long all = cells.stream().filter(RecordedFaults::hasNemesis).count();
-        long played = cells.stream()
-                .filter(cell -> !cell.option(TestOption.NEMESIS_SCRIPT).isEmpty())
-                .count();
-        return origin.map(name ->
-                "The faults come from %s in %s of %s with a nemesis.".formatted(name, played, Plural.of(all, "test")));
+        List<String> scripts = cells.stream()
+                .map(cell -> cell.option(TestOption.NEMESIS_SCRIPT))
+                .filter(script -> !script.isEmpty())
+                .toList();
+        long withRequests = scripts.stream().filter(PlayedFaults::hasRequests).count();
+        return origin.map(name -> "The faults come from %s in %s of %s with a nemesis, and the requests in %s."
+                .formatted(name, scripts.size(), Plural.of(all, "test"), withRequests));
     }
 
     RunManifest recordedIn(RunManifest run) {

@@ -1,5 +1,7 @@
 package dev.glomers.bench.workload.generator;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -148,6 +150,23 @@ class GeneratorsTest {
             sum += plans.get(1000).timeNanos();
         }
         assertEquals(10.0 * SECOND, sum / runs, 0.05 * SECOND);
+    }
+
+    /** A tenth of waits of up to 20 ms, but at most 0.5 ms, is 0.4375 ms on average. */
+    @ParameterizedTest
+    @CsvSource({"0.0001, 10000", "0.001, 100000", "0.01, 437500", "0.1, 493750"})
+    void latenessOnlyLengthensTheIntervalsOfTheSameSeed(double meanSeconds, double meanLatenessNanos) {
+        int intervals = 5000;
+        List<Plan> punctual = plans(Generators.stagger(SEED, meanSeconds, forever("a")), 3, intervals + 1);
+        List<Plan> late = plans(Generators.staggerWithLateness(SEED, meanSeconds, forever("a")), 3, intervals + 1);
+
+        long behindNanos = 0;
+        for (int i = 0; i <= intervals; i++) {
+            long nanos = late.get(i).timeNanos() - punctual.get(i).timeNanos();
+            assertTrue(nanos >= behindNanos, "a client never catches up");
+            behindNanos = nanos;
+        }
+        assertEquals(meanLatenessNanos, (double) behindNanos / intervals, 0.05 * meanLatenessNanos);
     }
 
     @Test

@@ -56,6 +56,9 @@ public record RerunCommands(String engine, String note, String glomers, String h
         }
         RunInvocation start = new RunInvocation(manifest, directory);
         List<String> seed = manifest.seed() == 0 ? List.of() : List.of("--seed", Long.toString(manifest.seed()));
+        if (PlayedFaults.hasRequests(cell)) {
+            return List.of(fromRecord(cell, start, seed));
+        }
         Function<String, String> glomers = engine -> start.glomers("run", engine, cell.id(), choices(seed, cell));
         HarnessCommand harness = HarnessCommand.of(cell, start);
         List<RerunCommands> ways = new ArrayList<>();
@@ -102,6 +105,18 @@ public record RerunCommands(String engine, String note, String glomers, String h
         String engine =
                 manifest.engine().equals("embedded") ? (hasLocalMaelstrom ? "local" : "docker") : manifest.engine();
         return Optional.of(start.onPlainMaelstrom(engine, cell.id()));
+    }
+
+    /** The commands for a cell whose requests are only in its record. Only the simulator can play them. */
+    private static RerunCommands fromRecord(CellRecord cell, RunInvocation start, List<String> seed) {
+        String run = Launchers.argument(start.folder().orElse(TestHints.here()), start.directory());
+        List<String> flags = new ArrayList<>(seed);
+        Collections.addAll(flags, "--faults-from", run, "--fresh");
+        return new RerunCommands(
+                "bench",
+                "",
+                start.glomers("run", "embedded", cell.id(), flags),
+                TestHints.replay(Archive.cellFolder(start.directory(), cell.id())));
     }
 
     private static boolean hasArguments(CellRecord cell) {

@@ -97,7 +97,8 @@ record Comparability(RunManifest base, RunManifest other) {
         List<CellComparison> withFaults =
                 cells.stream().filter(CellComparison::hasFaults).toList();
         if (!withFaults.isEmpty() && withFaults.stream().allMatch(cell -> haveSameFaults(cell.base(), cell.other()))) {
-            notes.add("Tests with the same id had the same faults in both runs.");
+            String same = withFaults.stream().allMatch(this::haveSameRequests) ? "faults and requests" : "faults";
+            notes.add("Tests with the same id had the same " + same + " in both runs.");
         } else if (!withFaults.isEmpty() && harnessesDiffer()) {
             // The bench draws the same faults from a seed on both clocks.
             notes.add("Tests with a nemesis had different faults in the two runs, because " + causeOfDifferentFaults()
@@ -112,6 +113,14 @@ record Comparability(RunManifest base, RunManifest other) {
                 && Stream.of(before, after)
                         .flatMap(group -> group.cells().stream())
                         .anyMatch(test -> PlayedFaults.script(test).isPresent());
+    }
+
+    /** Whether the tests of this setting had the same requests as well as the same faults. */
+    boolean haveSameRequests(CellComparison cell) {
+        return haveSameFaults(cell.base(), cell.other())
+                && Stream.of(cell.base(), cell.other())
+                        .flatMap(group -> group.cells().stream())
+                        .anyMatch(PlayedFaults::hasRequests);
     }
 
     private String causeOfShortLatencies() {

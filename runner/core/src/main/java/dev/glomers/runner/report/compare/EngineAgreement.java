@@ -46,7 +46,7 @@ record EngineAgreement(RunComparison run, int tests, List<Difference> otherVerdi
                 run,
                 tests.size(),
                 otherVerdicts,
-                run.settings().filter(EngineAgreement::counts).toList());
+                run.settings().filter(mean -> counts(run, mean)).toList());
     }
 
     /** An unknown verdict decides nothing about the node, but the engines can still differ in it. */
@@ -56,10 +56,14 @@ record EngineAgreement(RunComparison run, int tests, List<Difference> otherVerdi
                 .toList();
     }
 
-    /** Whether the means are steady enough to be compared without an interval. */
-    static boolean counts(JudgedMetric mean) {
+    /**
+     * Whether the means are steady enough to be compared without an interval. Under faults, they are so only if both
+     * engines had the same requests.
+     */
+    static boolean counts(RunComparison run, JudgedMetric mean) {
+        Comparability runs = new Comparability(run.base().manifest(), run.run().manifest());
         boolean isLongLatency = ChangeRule.isLatency(mean.metric()) && mean.larger() > SHORT_LATENCY_MS;
-        return !mean.cell().hasFaults()
+        return (!mean.cell().hasFaults() || runs.haveSameRequests(mean.cell()))
                 && mean.deltas().get(0).isMeasured()
                 && (isLongLatency || mean.metric() == Metric.MSGS_PER_OP);
     }
@@ -110,8 +114,13 @@ record EngineAgreement(RunComparison run, int tests, List<Difference> otherVerdi
         }
         if (!means.isEmpty()) {
             long outside = means.stream().filter(run::isOutsideBand).count();
-            lines.add("Without faults, they are at most %s apart in %s of %s of messages and latency."
-                    .formatted(Numbers.percent(FACTOR - 1), means.size() - outside, Plural.of(means.size(), "mean")));
+            String subject = means.stream().anyMatch(mean -> mean.cell().hasFaults()) ? "They" : "Without faults, they";
+            lines.add("%s are at most %s apart in %s of %s of messages and latency."
+                    .formatted(
+                            subject,
+                            Numbers.percent(FACTOR - 1),
+                            means.size() - outside,
+                            Plural.of(means.size(), "mean")));
             if (outside > 0 && unexplained(means.stream()).isEmpty()) {
                 lines.add(
                         "In the other %s, the tests of one engine vary as much from seed to seed.".formatted(outside));

@@ -120,7 +120,7 @@ public record RunComparison(
     Stream<JudgedMetric> suspects() {
         return findings()
                 .filter(JudgedMetric::isSuspect)
-                .filter(it -> !criteria.comparesEngines() || EngineAgreement.counts(it) && isOutsideBand(it))
+                .filter(it -> !criteria.comparesEngines() || EngineAgreement.counts(this, it) && isOutsideBand(it))
                 .sorted(comparing(it -> it.metric().isUsuallyZero()));
     }
 

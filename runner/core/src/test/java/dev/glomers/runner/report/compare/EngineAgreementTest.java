@@ -1,5 +1,6 @@
 package dev.glomers.runner.report.compare;
 
+import dev.glomers.runner.archive.PlayedFaults;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -102,6 +103,29 @@ final class EngineAgreementTest {
         for (String link : List.of("href=\"cells.csv", base + "/cells.csv", base + "/comparison.html")) {
             assertTrue(page.contains(link), link);
         }
+    }
+
+    @Test
+    void meansUnderFaultsCountIfTheSimulatorHasPlayedMaelstromsRequests() throws IOException {
+        SampleCells ofMaelstrom = cell(3, "kill", 1).with(Metric.MSGS_PER_OP, 4);
+        SampleCells played = cell(3, "kill", 1).with(Metric.MSGS_PER_OP, 40).playing("5 client 0 read; 9 kill n0");
+        ComparisonReport ofOtherRuns = compare(List.of(ofMaelstrom), List.of(played));
+        Run base = ofOtherRuns.baseRun();
+        Path directory = ofOtherRuns.runs().get(0).run().directory();
+        Path manifest = directory.resolve("run.json");
+        String origin = "\"faults-from\": \"" + PlayedFaults.origin(base.manifest()) + "\", \"jdk\"";
+        Files.writeString(manifest, Files.readString(manifest).replace("\"jdk\"", origin));
+
+        ComparisonReport report = ComparisonReport.of(
+                base, "base", List.of(Archive.read(directory)), ComparisonReport.USUAL_METRICS, OptionalDouble.empty());
+
+        assertEquals(2, ofOtherRuns.agreement().size(), ofOtherRuns.agreement()::toString);
+        assertEquals(
+                List.of(
+                        "The simulator and Maelstrom agree on the verdicts, but may differ in some measurements.",
+                        "  They give the same verdict in 1 of 1 test that ran on both.",
+                        "  They are at most 25 % apart in 0 of 1 mean of messages and latency."),
+                report.agreement().subList(0, 3));
     }
 
     @Test
