@@ -61,8 +61,8 @@ class LostValuesIT {
     @Test
     void aValueOfARegisterIsFollowedToTheNodeThatMissedIt() {
         assertEquals(
-                "What happened to 3 of key 0: n0 acknowledged it at 1.33 s; seq-kv and n1 received it by 1.47 s; missing in"
-                        + " what n2 returned at 1.49 s.",
+                "What happened to 3 of key 0: n0 acknowledged it at 1.37 s; seq-kv and n1 received it by 1.51 s; missing in"
+                        + " what n2 returned at 1.53 s.",
                 stories(WrongStores.register(), "reads the past of a store").get(0));
     }
 }

@@ -70,7 +70,7 @@ class FaultModelTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'#: written-by 1.5.0', 3", "'#: bug lost-element', 3", "'# By a user', 6"})
+    @CsvSource({"'#: written-by 1.5.0', 3", "'#: bug lost-element', 3", "'# By a user', 7"})
     void aScenarioOfAJavaProtocolKeepsTheModelThatEarlierReleasesDidNotState(String comment, int model)
             throws IOException {
         Path file = Files.writeString(directory.resolve("saved.txt"), "test -w echo --program echo\n" + comment + "\n");
@@ -115,7 +115,7 @@ class FaultModelTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, true", "5, true", "6, false"})
+    @CsvSource({"1, true", "6, true", "7, false"})
     void everyModelRunsUnderTodaysRulesAndAnEarlierOneGetsAWarning(String model, boolean isEarlier) {
         List<String> argv = List.of("test -w echo --program echo --time-limit 2 --latency 5 --seed 1".split(" ", -1));
         TestPlan today = SavedTests.fromCommandLine(argv, directory).plan();

@@ -1,5 +1,6 @@
 package dev.glomers.runner.report;
 
+import dev.glomers.runner.archive.PlayedFaults;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
@@ -118,7 +119,7 @@ record PageData(Variation variation, CellAddresses addresses, int longestText, M
         columns.put("engine", each(cell -> word(EngineNames.shown(cell.engine(), cell.harness()))));
         columns.put("harness", each(cell -> word(HarnessKind.shown(cell.harness()))));
         columns.put("executable", each(cell -> word(cell.harness().split(" ", 2)[0])));
-        columns.put("argv", each(cell -> cell.argv().stream().map(this::word).toList()));
+        columns.put("argv", each(this::argv));
         columns.put("replay", each(this::replay));
         columns.put("explanation", each(cell -> SafeText.at(cell.explanation(), longestText)));
         columns.put("warnings", each(this::warnings));
@@ -130,6 +131,13 @@ record PageData(Variation variation, CellAddresses addresses, int longestText, M
         List<@Nullable Object> values = new ArrayList<>();
         variation.cells().forEach(cell -> values.add(column.apply(cell)));
         return values;
+    }
+
+    /** Empty if the arguments have all of the test's requests, which would be most of the page. */
+    private List<Integer> argv(CellRecord cell) {
+        return PlayedFaults.hasRequests(cell)
+                ? List.of()
+                : cell.argv().stream().map(this::word).toList();
     }
 
     /** Whole numbers have no {@code .0}. */
