@@ -142,19 +142,12 @@ public record HuntFailure(
                 ofOthers);
     }
 
-    /** A find of an older archive, whose signature is only its name, is the same as any find of that name. */
     public boolean isSameAs(HuntFailure other) {
-        return cell.equals(other.cell)
-                && (isNamedBy(other)
-                        || other.isNamedBy(this)
-                        || failure.equals(other.signature())
-                        || signature().equals(other.failure));
+        return cell.equals(other.cell) && (isNamedBy(other) || other.isNamedBy(this));
     }
 
     private boolean isNamedBy(HuntFailure other) {
-        return signatures.stream()
-                .flatMap(each -> Stream.of(each, FormerSignatures.withoutOrigin(each)))
-                .anyMatch(other.signatures::contains);
+        return FormerSignatures.areSame(failure, signatures, other.signatures);
     }
 
     boolean isOf(HuntRecord.TestRecord test) {

@@ -95,17 +95,11 @@ public record RunTable(
 
     /** The outcome of the test in this row. */
     public Outcome outcome(String[] row) {
-        if (hasOutcomes()) {
+        if (FormerTables.hasOutcomes(columns)) {
             return Labeled.parse(row[index(CellTable.OUTCOME)], Outcome.UNDECIDED);
         }
         CellRecord record = opened.get().get(row[index("cell")]);
         return record != null ? record.outcome() : outcomeByColumns(status(row), grade(row));
-    }
-
-    /** Tables of earlier releases lack the column. They may have a parameter of that name, which follows the status. */
-    private boolean hasOutcomes() {
-        int index = index(CellTable.OUTCOME);
-        return 0 <= index && index < index("status");
     }
 
     public CellStatus status(String[] row) {
@@ -160,7 +154,7 @@ public record RunTable(
         SortedMap<String, Integer> indexes = new TreeMap<>();
         for (int index = 0; index < columns.size(); index++) {
             String column = columns.get(index);
-            boolean isOurs = column.equals(CellTable.OUTCOME) ? hasOutcomes() : CellTable.OURS.contains(column);
+            boolean isOurs = column.equals(CellTable.OUTCOME) ? FormerTables.hasOutcomes(columns) : CellTable.OURS.contains(column);
             if (!isOurs) {
                 indexes.put(column.startsWith("param:") ? column.substring("param:".length()) : column, index);
             }

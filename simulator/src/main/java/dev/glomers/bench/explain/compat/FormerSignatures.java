@@ -14,6 +14,12 @@ public final class FormerSignatures {
         return signature.split(", following: ", 2)[0];
     }
 
+    /** Whether the other signatures name a failure. Those of an older find may be less exact, or only the failure's name. */
+    public static boolean areSame(String name, List<String> signatures, List<String> others) {
+        return others.indexOf(name) == 0
+                || signatures.stream().anyMatch(each -> others.contains(each) || others.contains(withoutOrigin(each)));
+    }
+
     /**
      * Whether a regression test from before signatures means a failure.
      *

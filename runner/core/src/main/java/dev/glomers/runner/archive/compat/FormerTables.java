@@ -26,6 +26,12 @@ public final class FormerTables {
         return ADDED.contains(column);
     }
 
+    /** A table without our column {@code outcome} may have a parameter of that name, which follows the status. */
+    public static boolean hasOutcomes(List<String> columns) {
+        int index = columns.indexOf("outcome");
+        return 0 <= index && index < columns.indexOf("status");
+    }
+
     /**
      * Up to version 1.5, a table had the times of options as the experiment spelt them. This changes them in a column.
      *
