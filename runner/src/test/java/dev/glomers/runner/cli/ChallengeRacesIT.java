@@ -11,6 +11,7 @@ import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.cli.common.ExitCode;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -217,5 +218,43 @@ class ChallengeRacesIT {
         Printed replay = Printed.by(
                 List.of("replay", plan, "--results", directory.resolve("again").toString()));
         assertEquals(ExitCode.MISSED.code(), replay.exitCode(), replay::toString);
+    }
+
+    @Test
+    void aWrongResponseUnderTheHigherLoadFailsWithoutBlamingARace() throws Exception {
+        String node = build("wrong-echo.go");
+
+        Printed printed = run(SUITE, "--node", node, "--only=1", "--seed=1", "--no-shrink");
+
+        assertEquals(ExitCode.MISSED.code(), printed.exitCode(), printed::toString);
+        CellRecord cell = onlyCell();
+        assertEquals(CellStatus.INVALID, cell.status());
+        assertTrue(cell.explanation().contains("fails even without preemptions"), cell::explanation);
+        assertFalse(cell.explanation().contains("race"), cell::explanation);
+        assertFalse(cell.argv().contains("--preempt"), cell::toString);
+        assertEquals(50, cell.metrics().getOrDefault("ops", 0.0), 20);
+
+        run(SUITE, "--node", node, "--only=1", "--seed=1", "--no-shrink");
+        List<Path> runs = Archive.open(directory.resolve("results")).runs();
+        assertEquals(2, runs.size());
+        for (Path run : runs) {
+            assertEquals(cell.explanation(), Archive.read(run).cells().get(0).explanation());
+            String files = Archive.cellFolder(run, cell.id()).toString();
+            Printed replay = Printed.by("replay", files, "--results=" + directory.resolve("again"));
+            assertEquals(ExitCode.MISSED.code(), replay.exitCode(), replay::toString);
+        }
+    }
+
+    @Test
+    void aFailureThatDoesNotHappenAgainLeavesTheChallengeUndecided() throws Exception {
+        Printed printed = run(SUITE, "--node", build("wrong-echo.go") + " " + directory.resolve("runs"), "--only=1");
+
+        CellRecord cell = onlyCell();
+        assertEquals(Outcome.UNDECIDED, cell.outcome(), printed::toString);
+        assertEquals(ExitCode.NOT_JUDGED.code(), printed.exitCode(), printed::toString);
+        assertTrue(cell.explanation().contains("wrong-echo. That failure did not happen again"), cell::explanation);
+        assertFalse(printed.out().contains("which failed it"), printed::toString);
+        // A second run of the valid test would only seem to confirm something.
+        assertNull(cell.replay());
     }
 }

@@ -154,7 +154,7 @@ final class FinalReadRetries {
                 || !history.nemesisOps().isEmpty() && hasRefusedFinalRead(history);
     }
 
-    static boolean canDisappear(AnomalyKind kind) {
+    private static boolean canDisappear(AnomalyKind kind) {
         return kind.category() == AnomalyKind.Category.CONVERGENCE;
     }
 

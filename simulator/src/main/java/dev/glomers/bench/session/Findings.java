@@ -182,7 +182,7 @@ final class Findings {
         if (owesService()) {
             evidence = evidence.withStoppedNodes(scene());
         }
-        Verdict verdict = withObservations(serverErrors.addTo(recovery.excuse(withStrictMark(history), history)));
+        Verdict verdict = withObservations(serverErrors.addTo(withStrictMark(history)));
         if (!schedule.isScripted() && !plan.workload().sendsPairs()) {
             UnsentRequests unsent = new UnsentRequests(workload.rule(), history);
             verdict = unsent.addTo(verdict);

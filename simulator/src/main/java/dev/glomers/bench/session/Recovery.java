@@ -11,22 +11,13 @@ import dev.glomers.bench.workload.Workload;
 import dev.glomers.bench.workload.WorkloadOptions;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.bench.workload.generator.Generator;
-import dev.glomers.checkers.Anomaly;
-import dev.glomers.checkers.Checks;
-import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
-import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
-import dev.glomers.checkers.stored.StoredResults;
-import dev.glomers.checkers.text.Sentences;
 import dev.glomers.checkers.text.Warning;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Gives a system time to settle after the last op of its schedule, since waiting is cheap in virtual time. A system that
@@ -134,31 +125,5 @@ public final class Recovery {
 
     Optional<Explanation> explanation() {
         return finalReads.explanation();
-    }
-
-    /**
-     * Makes a verdict unknown if all that it misses may only be late. That is so for servers on the real clock, where waiting
-     * is not free, unless their workload says how long they may take.
-     */
-    Verdict excuse(Verdict verdict, History history) {
-        boolean hadNoTime = plan.hasServers()
-                && plan.clock() == TestPlan.Clock.REAL
-                && !plan.workload().isOfMaelstrom()
-                && plan.workload().clientProgram().isEmpty()
-                && workload.tolerance().recoveryLimit().isEmpty();
-        if (!hadNoTime || verdict.validity() != Validity.INVALID) {
-            return verdict;
-        }
-        List<Anomaly> anomalies = StoredResults.anomalies(verdict, history);
-        if (!anomalies.stream().map(Anomaly::kind).allMatch(FinalReadRetries::canDisappear)) {
-            return verdict;
-        }
-        Sentences why = new Sentences(
-                "The final reads lack data, which may be lost or only late. "
-                        + anomalies.get(0).explanation(),
-                "write below workload how long the system may take to catch up, as in recovery-limit: 1 min");
-        Map<Keyword, @Nullable Object> results = new LinkedHashMap<>(verdict.results());
-        results.put(Keyword.of(Checks.WORKLOAD), Verdict.unknown(why.text()).toEdn());
-        return verdict.with(Validity.UNKNOWN, results);
     }
 }

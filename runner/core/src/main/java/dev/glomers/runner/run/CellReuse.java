@@ -2,6 +2,7 @@ package dev.glomers.runner.run;
 
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.StoredPlan;
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;
@@ -43,6 +44,7 @@ record CellReuse(RunContext context, Cell cell, PreparedTest task, Question ownT
                 && context.engine().maelstrom().isPresent();
         return CellTask.question(cell, task, context.engine())
                 .map(test -> test.and(expectsFailure ? cell.expectations() : verdicts, needsCosts))
+                .map(test -> StaleRerun.isCandidate(cell) ? test.and("with stale reads, if they matter") : test)
                 .map(test -> new CellReuse(context, cell, task, test));
     }
 
@@ -131,6 +133,8 @@ record CellReuse(RunContext context, Cell cell, PreparedTest task, Question ownT
         boolean isSettled = tries.count() == 1
                 && !context.stopSwitch().isStopped()
                 && decisive.result().harnessFailure().isEmpty()
+                && decisive.result().warnings().stream()
+                        .noneMatch(warning -> warning.kind() == Warning.Kind.UNCONFIRMED_FAILURE)
                 && replay.raisesNoDoubt();
         return ownTest.inputs(
                         context.identities().usedBy(cell),

@@ -1,6 +1,5 @@
 package dev.glomers.runner.run;
 
-import dev.glomers.runner.experiment.RecordedFaults;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.SavedStores;
 import dev.glomers.bench.scenario.FaultScript;
@@ -18,6 +17,7 @@ import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.engine.HarnessOutcome;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.NodeSpec;
+import dev.glomers.runner.experiment.RecordedFaults;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,8 +34,8 @@ record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
     record Postponed(Cell cell, CellTries tries, Optional<CellReuse> reuse) {}
 
     /**
-     * Unless the result is known, runs the cell's test with its retries, replays it if it has failed, and archives the result.
-     * Most cells need only one {@link CellTry}, which calls the engine.
+     * Unless the result is known, runs the cell's test with its retries and its {@link StaleRerun}, replays it if it has
+     * failed, and archives the result. Most cells need only one {@link CellTry}, which calls the engine.
      *
      * @param turn the cell's permission to use the engine, which has already begun
      * @return the cell if it is not archived yet. The caller must then pass it to {@link #search}, even in a stopped run
@@ -52,7 +52,8 @@ record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
                 return Optional.empty();
             }
             announce(cell, task);
-            CellTries tries = CellTries.run(context, cell, task, turn);
+            CellTries own = CellTries.run(context, cell, task, turn);
+            CellTries tries = own.decidedBy(StaleRerun.after(context, own.best().test()));
             RaceSearch search = new RaceSearch(context, tries.best().test());
             if (search.isWanted()) {
                 search.announce();
@@ -78,8 +79,10 @@ record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
                         any -> context.options().raceTested().contains(cell.id()))
                 .flatMap(it -> it.offerIfSettled(tries, tries.best().test(), CellReplay.NONE));
         RaceSearch.Result searched = new RaceSearch(context, tries.best().test()).runIfWanted(account::used);
-        // A race has already failed twice with the same seed.
-        CellReplay replay = searched.isRace() && !context.options().runsTwice()
+        // The search has already repeated a test by which it decides the cell.
+        boolean isDecidedBySearch =
+                searched.test().result().status() != tries.best().test().result().status();
+        CellReplay replay = isDecidedBySearch && !context.options().runsTwice()
                 ? CellReplay.NONE
                 : replayUnlessStopped(searched.test());
         CellRecord found = recordOf(tries, searched, replay);
@@ -89,7 +92,7 @@ record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
         if (context.options().raceTested().contains(cell.id())) {
             keepOwnTest(
                     tries,
-                    searched.isRace(),
+                    searched.hasReplacedOwnTest(),
                     replay,
                     ofOwnTest.filter(any ->
                             replay.raisesNoDoubt() && !context.stopSwitch().isStopped()));

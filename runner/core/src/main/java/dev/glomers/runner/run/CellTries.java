@@ -46,6 +46,11 @@ record CellTries(CellTry best, CellTry last, int withoutFault) {
         return tries;
     }
 
+    /** The same tries, with another test as their result. */
+    CellTries decidedBy(GradedTest test) {
+        return new CellTries(new CellTry(best.record(), test, best.quality(), best.problem()), last, withoutFault);
+    }
+
     int count() {
         return last.number();
     }

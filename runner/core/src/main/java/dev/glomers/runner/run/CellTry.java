@@ -55,7 +55,8 @@ record CellTry(CellRecord record, GradedTest test, AttemptQuality quality, Strin
         // The clock may be set back during the cell.
         long startNanos = System.nanoTime();
         // The next cell may begin before this one is judged, unless a failure ends the run or another test follows.
-        Runnable endTurn = options.isFailFast() || options.raceTested().contains(cell.id()) ? () -> {} : turn::close;
+        boolean mayBeFollowed = options.raceTested().contains(cell.id()) || StaleRerun.isCandidate(cell);
+        Runnable endTurn = options.isFailFast() || mayBeFollowed ? () -> {} : turn::close;
         Attempt attempt = context.newAttempt(cell, work, "").whenEnded(endTurn);
         WatchedTest watched = context.stopSwitch().get(() -> WatchedTest.run(context.engine(), task, attempt));
         if (!keepsTurn(context, cell, watched.outcome())) {

@@ -1,16 +1,17 @@
 package dev.glomers.runner.run;
 
-import dev.glomers.runner.experiment.RecordedFaults;
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.Sentences;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.archive.results.HarnessFailure;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.NodeSpec;
+import dev.glomers.runner.experiment.RecordedFaults;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The dense test with preemptions that follows a challenge whose node is a user's program, where races are the most common
@@ -113,19 +113,14 @@ public final class ChallengeRaces {
                         TestOption.NEMESIS, "none"));
     }
 
-    /** Grades a cell whose test for races has failed. The metrics, and so the limits, stay those of the cell's own test. */
-    static Grading grade(Cell cell, CellResult own, CellResult failed) {
-        CellResult both =
-                new CellResult(failed.test(), failed.harnessFailure(), failed.logs(), own::metrics, failed.stated());
-        Grading grading = Grading.of(cell, both, Optional.empty());
-        String remark =
-                "The challenge's own test was valid, and the metrics are from it. This is a further test for races, with "
-                        + load(cell) + ".";
-        return new Grading(
-                both,
-                grading.results(),
-                grading.grade(),
-                Stream.concat(Stream.of(remark), grading.misses().stream()).toList());
+    /** The conditions of a test that has found a race. */
+    static String forRaces(Cell cell) {
+        return "for races, with " + load(cell);
+    }
+
+    /** The conditions of a test that has had a wrong response even without preemptions. */
+    static String underLoad(Cell cell) {
+        return "under a higher load, with " + load(cell) + ". It fails even without preemptions of threads";
     }
 
     /** Grades a cell whose search has reached the timeout. A faster machine might have found a race, so it has not passed. */
@@ -169,9 +164,12 @@ public final class ChallengeRaces {
                 + found;
     }
 
-    static String notReproduced(Grading failed) {
-        return "The challenge's own test was valid, but a further test for races failed: "
-                + failed.failure().signature() + ". That failure did not happen again with the same seed.";
+    static Sentences notReproduced(Cell cell, Grading failed) {
+        return new Sentences(
+                "The challenge's own test was valid, and the files are from it. A further test with " + load(cell)
+                        + " failed: " + failed.failure().signature()
+                        + ". That failure did not happen again with the same seed.",
+                "look for what else decides the nodes' behaviour, such as a file that outlasts a test");
     }
 
     private static String load(Cell cell) {

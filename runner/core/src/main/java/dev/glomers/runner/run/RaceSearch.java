@@ -1,7 +1,6 @@
 package dev.glomers.runner.run;
 
 import dev.glomers.bench.check.evidence.VerdictBasis;
-import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.StoredPlan;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.SearchBudget;
@@ -16,15 +15,12 @@ import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Removal;
-import dev.glomers.runner.archive.RunWriter;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.engine.Attempt;
 import dev.glomers.runner.experiment.Cell;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -54,15 +50,16 @@ final class RaceSearch {
     /** The preemptions of the tests that have reached a verdict. */
     private long preemptions;
 
-    private boolean hasKeptRace;
+    private boolean hasReplacedOwnTest;
 
     /**
      * @param test the cell's own test, unless the search has found a race. Its duration includes the search
      * @param basis that of the cell's own test, with the preemptions of the search
      * @param warning about a failure that is no race, about a search that did not end, or that Maelstrom has no such search
-     * @param isRace whether the files of the cell's own test have made room for those of a race
+     * @param hasReplacedOwnTest whether the files of the cell's own test have made room for those of a failed one
      */
-    record Result(GradedTest test, Optional<VerdictBasis> basis, Optional<CellWarning> warning, boolean isRace) {
+    record Result(
+            GradedTest test, Optional<VerdictBasis> basis, Optional<CellWarning> warning, boolean hasReplacedOwnTest) {
         static Result withoutSearch(GradedTest own) {
             return new Result(own, own.basis(), Optional.empty(), false);
         }
@@ -150,7 +147,7 @@ final class RaceSearch {
                 test.withTimes(own.start(), own.duration().plus(elapsed.get())),
                 own.basis().map(basis -> basis.withPreemptions(preemptions)),
                 warning,
-                hasKeptRace);
+                hasReplacedOwnTest);
     }
 
     private static double seconds(Duration time) {
@@ -186,7 +183,7 @@ final class RaceSearch {
                 .onlyForFailures(new Attempt.Search(result -> true, () -> budget.mustWindDown(done.traffic()), done))
                 .withStatusListener(unlimited.onStatus().andThen(status -> stopIfSpent.accept(done.traffic())));
         try {
-            GradedTest test = endOfBudget.get(() -> runTest(dense, seed, attempt));
+            GradedTest test = endOfBudget.get(() -> FurtherTest.run(context, dense, seed, attempt));
             // Only the speed of threads decides whether a test that is being stopped still reaches its verdict.
             if (endOfBudget.isStopped()) {
                 return Optional.empty();
@@ -213,21 +210,24 @@ final class RaceSearch {
         Path ofControl = work.resolve("control");
         GradedTest control = rerun(failed, false, endOf(failed), ofControl);
         if (hasWrongResponse(control)) {
-            return withWarning(keepRace(control, ofControl), Strictness.HIGHER_LOAD.warningFor(own.task()));
+            GradedTest kept = replaceOwnTest(control, ofControl, ChallengeRaces.underLoad(cell));
+            return withWarning(kept, Strictness.HIGHER_LOAD.warningFor(own.task()));
         }
         if (control.grading().failure().isFailure()) {
             return withRemarkOnLoad(keepOtherFailure(control, failed));
         }
         GradedTest stored = storeOf(failed);
         if (!stored.grading().failure().isFailure()) {
-            Warning doubt =
-                    new Warning(Warning.Kind.UNCONFIRMED_FAILURE, ChallengeRaces.notReproduced(failed.grading()));
+            Warning doubt = new Warning(
+                    Warning.Kind.UNCONFIRMED_FAILURE, "", ChallengeRaces.notReproduced(cell, failed.grading()));
             Grading undecided = Grading.of(cell, own.result().with(doubt), Optional.empty());
             return withWarning(own.withGrading(undecided), Optional.empty());
         }
-        return control.grading().hasPassed() || hasWrongResponse(stored)
-                ? withWarning(keepRace(stored, work), Strictness.RACE.warningFor(own.task()))
-                : withRemarkOnLoad(keepOtherFailure(stored, stored));
+        if (!control.grading().hasPassed() && !hasWrongResponse(stored)) {
+            return withRemarkOnLoad(keepOtherFailure(stored, stored));
+        }
+        GradedTest kept = replaceOwnTest(stored, work, ChallengeRaces.forRaces(cell));
+        return withWarning(kept, Strictness.RACE.warningFor(own.task()));
     }
 
     /** Too much load can keep correct nodes from answering or converging, but it excuses no wrong response. */
@@ -275,7 +275,8 @@ final class RaceSearch {
         }
         Attempt attempt = context.newAttempt(dense, directory, PURPOSE);
         // Finding the preemption that matters takes several more tests, and is left to the shrinker.
-        return requireEnded(runTest(
+        return requireEnded(FurtherTest.run(
+                context,
                 dense,
                 test.task().plan().seed(),
                 preempts ? attempt.withDetail(StoreDetail.OF_RACE) : withStoreOnlyForFailure(attempt, dense)));
@@ -288,21 +289,9 @@ final class RaceSearch {
         return attempt.onlyForFailures(new Attempt.Search(hasPassed, () -> false, new SessionObserver() {}));
     }
 
-    /** Replaces the cell's files by those of the test with the race, and returns that test as the cell's. */
-    private GradedTest keepRace(GradedTest failed, Path ofFailed) throws IOException {
-        Path directory = context.directoryOf(cell);
-        Path aside = Files.createDirectories(RunWriter.ownTestFolder(directory));
-        for (String name : WatchedTest.KEPT_FILES) {
-            if (Files.exists(directory.resolve(name))) {
-                Files.move(directory.resolve(name), aside.resolve(name));
-            }
-        }
-        StoredPlan.moved(aside.resolve("store"));
-        hasKeptRace = true;
-        new WatchedTest(failed.outcome(), Optional.empty(), Optional.empty())
-                .keepFiles(ofFailed.resolve("console.txt"), directory);
-        Grading grading = ChallengeRaces.grade(cell, own.result(), failed.result());
-        return new GradedTest(cell, failed.task(), failed.outcome(), failed.start(), failed.duration(), grading);
+    private GradedTest replaceOwnTest(GradedTest failed, Path ofFailed, String conditions) throws IOException {
+        hasReplacedOwnTest = true;
+        return FurtherTest.replace(context, own, failed, ofFailed, conditions);
     }
 
     /** Keeps the plan of a failure that is no race, and returns the warning about it. */
@@ -310,16 +299,5 @@ final class RaceSearch {
         Path kept = context.directoryOf(cell).resolve(ChallengeRaces.DIRECTORY);
         StoredPlan.copy(shown.outcome().store().orElseThrow(), kept);
         return ChallengeRaces.warning(cell, shown.grading(), preempted.grading(), kept);
-    }
-
-    private GradedTest runTest(Cell dense, long seed, Attempt attempt) throws InterruptedException {
-        Instant start = context.clock().instant();
-        long startNanos = System.nanoTime();
-        PreparedTest task = dense.test(seed);
-        WatchedTest watched = context.stopSwitch().get(() -> WatchedTest.run(context.engine(), task, attempt));
-        context.throwIfStopped();
-        Grading grading = Grading.of(dense, watched.result(dense, attempt), Optional.empty());
-        Duration duration = Duration.ofNanos(System.nanoTime() - startNanos);
-        return new GradedTest(dense, task, watched.outcome(), start, duration, grading);
     }
 }

@@ -114,7 +114,8 @@ final class TextProgress implements ProgressOption.Progress {
                 test.status().label() + (test.isReused() ? ", unchanged" : " in " + Timing.show(test.durationS()));
         Double searchBegan = raceSearches.get(test.cell());
         if (searchBegan != null) {
-            String failed = test.status() == CellStatus.VALID ? "" : ", which failed it";
+            String failed =
+                    test.status() != CellStatus.VALID && test.outcome() == Outcome.FAILED ? ", which failed it" : "";
             result += " (" + Timing.show(test.durationS() - searchBegan) + " in the search for races" + failed + ")";
         }
         if (test.status() == CellStatus.VALID && test.outcome() == Outcome.UNFINISHED) {
