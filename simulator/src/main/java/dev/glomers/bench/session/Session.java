@@ -230,13 +230,6 @@ public final class Session {
         nodes.checkPlan();
         if (attempt.hasLeftVirtualTime()) {
             warnings.accept(attempt.endless().orElseThrow().whyReal(recorder));
-        } else if (attempt.endless().isPresent()) {
-            String node = attempt.endless().get().node();
-            warnings.accept(new Warning(
-                    Warning.Kind.ENVIRONMENT,
-                    node,
-                    "Node " + node
-                            + " did not answer on the real clock either, so the test runs in virtual time again"));
         }
         if (setup.wantsAllWarnings && !schedule.isScripted()) {
             for (Sentences weakness : plan.workload().selfTest().apply(plan.forWorkload(new Seed(plan.seed())))) {

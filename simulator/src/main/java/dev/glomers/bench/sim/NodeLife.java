@@ -403,14 +403,7 @@ public final class NodeLife implements Receiver {
             if (isCurrent) {
                 client.exited(node.exitStatus());
             }
-        } else if (observed.hasCorruptFile) {
-            warn(
-                    NodeProblem.Type.ODD_EXIT,
-                    new Sentences(
-                            "exited after the nemesis had corrupted a file. That does not count as a crash",
-                            "",
-                            how.evidence()));
-        } else if (!hasSeenDiskError) {
+        } else if (!hasSeenDiskError && !observed.hasCorruptFile) {
             warn(NodeProblem.Type.DIED, fitting(how.after("died with "), isServer));
         }
     }
