@@ -1,5 +1,6 @@
 package dev.glomers.bench.explain.causes;
 
+import java.util.stream.LongStream;
 import dev.glomers.bench.picture.MessageJournal;
 import dev.glomers.bench.picture.MessageJournal.Message;
 import dev.glomers.checkers.Lazy;
@@ -37,7 +38,10 @@ final class CounterCauses {
                 .takeWhile(call -> Math.abs(value(call)) < HUGE)
                 .reduce((earlier, later) -> later);
         if (traffic.usesServices()) {
-            return read.filter(any -> traffic.isComplete()).flatMap(call -> new CounterInService(traffic, call).find());
+            return read.filter(any -> traffic.isComplete()).flatMap(call -> {
+                CounterInService counter = new CounterInService(traffic, call);
+                return isImpossible(traffic, call) ? counter.findExcess() : counter.find();
+            });
         }
         return read.flatMap(call -> new CounterCauses(traffic, call).explain());
     }
@@ -50,6 +54,25 @@ final class CounterCauses {
                 .flatMap(read -> find(traffic, read.span()));
     }
 
+    /** Whether no choice among the additions reaches the value of this read, so that no missing one can explain it. */
+    private static boolean isImpossible(TestTraffic traffic, AnsweredRequest read) {
+        long minSum = deltas(traffic, read.answeredNanos())
+                .filter(delta -> delta < 0)
+                .sum();
+        return value(read) < minSum || value(read) > maxSum(traffic, read.answeredNanos());
+    }
+
+    private static long maxSum(TestTraffic traffic, long timeNanos) {
+        return deltas(traffic, timeNanos).filter(delta -> delta > 0).sum();
+    }
+
+    /** Counts all requests, since those without a response may have been applied. */
+    private static LongStream deltas(TestTraffic traffic, long timeNanos) {
+        return traffic.clientOps()
+                .filter(op -> op.isInvocation("add") && op.timeNanos() <= timeNanos)
+                .mapToLong(op -> op.value() instanceof Long delta ? delta : 0);
+    }
+
     private static double value(AnsweredRequest read) {
         JsonNode value = read.answer().path("value");
         return value.isNumber() ? value.numberValue().doubleValue() : 0;
@@ -60,10 +83,12 @@ final class CounterCauses {
     }
 
     private Optional<Sentences> explain() {
-        boolean mayBeTooHigh = !adds.onlyGrow() || value(wrong) > maxSum(wrong.answeredNanos());
-        return new CounterMerges(traffic, node, adds, replay, mayBeTooHigh)
-                .find()
-                .or(this::overwrittenShare)
+        boolean mayBeTooHigh = !adds.onlyGrow() || value(wrong) > maxSum(traffic, wrong.answeredNanos());
+        Optional<Sentences> ofMerges = new CounterMerges(traffic, node, adds, replay, mayBeTooHigh).find();
+        if (isImpossible(traffic, wrong)) {
+            return ofMerges.or(this::inflatedRead);
+        }
+        return ofMerges.or(this::overwrittenShare)
                 .or(this::fallingRead)
                 .or(this::inflatedRead)
                 .or(this::missingTotal)
@@ -85,14 +110,6 @@ final class CounterCauses {
                 .filter(message -> message.sentNanos() >= timeNanos)
                 .filter(traffic.legibility()::isEncoded)
                 .toList();
-    }
-
-    /** Counts all requests, since those without a response may have been applied. */
-    private long maxSum(long timeNanos) {
-        return traffic.clientOps()
-                .filter(op -> op.isInvocation("add") && op.timeNanos() <= timeNanos)
-                .mapToLong(op -> op.value() instanceof Long delta ? Math.max(0, delta) : 0)
-                .sum();
     }
 
     /** Finds a node that sends, under its own name, an outdated sum from another node plus what it has added since. */
@@ -148,7 +165,7 @@ final class CounterCauses {
 
     private Optional<Sentences> inflatedRead() {
         return traffic.acknowledged("read", node).stream()
-                .filter(read -> value(read) > maxSum(read.answeredNanos()))
+                .filter(read -> value(read) > maxSum(traffic, read.answeredNanos()))
                 .findFirst()
                 .flatMap(this::inflated);
     }
@@ -160,7 +177,10 @@ final class CounterCauses {
                 .map(message ->
                         Hint.none("%s counted too much: after %s it read %s, when all clients together had added %s"
                                 .formatted(
-                                        node, TestTraffic.nameOf(message), shown(read), maxSum(read.answeredNanos()))));
+                                        node,
+                                        TestTraffic.nameOf(message),
+                                        shown(read),
+                                        maxSum(traffic, read.answeredNanos()))));
     }
 
     /** Follows the final sum of each other node, if the nodes exchange such sums or nothing at all. */

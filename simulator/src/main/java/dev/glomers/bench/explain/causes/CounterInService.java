@@ -43,10 +43,7 @@ final class CounterInService {
 
     Optional<Sentences> find() {
         long acknowledged = adds.sum();
-        long stored = sums.values().stream()
-                .mapToLong(last -> NestedNumbers.sum(last.value()))
-                .sum();
-        if (stored == acknowledged
+        if (storedSum() == acknowledged
                 || sums.values().stream().anyMatch(last -> NestedNumbers.sum(last.value()) == acknowledged)) {
             return wrongRead();
         }
@@ -58,6 +55,37 @@ final class CounterInService {
                 .or(this::droppedBatch)
                 .or(this::imbalance)
                 .or(this::wrongRead);
+    }
+
+    /** For a read that has counted too much, which a stale value or a lost addition cannot cause. */
+    Optional<Sentences> findExcess() {
+        return adds.stream()
+                .filter(add -> Additions.delta(add) != 0 && isMiscounted(add.node()) && isOvercounted(add))
+                .flatMap(add -> wrongAddition(add).stream())
+                .findFirst()
+                .or(() -> isSumTooLarge() ? imbalance() : Optional.empty());
+    }
+
+    private boolean isOvercounted(AnsweredRequest add) {
+        return add.request().sentNanos() <= wrong.answeredNanos()
+                && Math.abs(storedDuring(add)) > Math.abs(Additions.delta(add));
+    }
+
+    private long storedDuring(AnsweredRequest add) {
+        return writes(services.during(add.span()))
+                .filter(access -> access.call.isOk() && access.isChange())
+                .mapToLong(KeyAccess::increase)
+                .sum();
+    }
+
+    private boolean isSumTooLarge() {
+        return Math.abs(storedSum()) > Math.abs(adds.sum());
+    }
+
+    private long storedSum() {
+        return sums.values().stream()
+                .mapToLong(last -> NestedNumbers.sum(last.value()))
+                .sum();
     }
 
     private Optional<Sentences> wrongRead() {
@@ -86,14 +114,10 @@ final class CounterInService {
         List<KeyAccess> attempts = writes(services.during(add.span())).toList();
         List<KeyAccess> changes =
                 attempts.stream().filter(access -> access.call.isOk()).toList();
-        long added = changes.stream()
-                .filter(KeyAccess::isChange)
-                .mapToLong(KeyAccess::increase)
-                .sum();
         long concurrent = adds.of(add.node()).stream()
                 .filter(other -> other.span().overlaps(add.span()))
                 .count();
-        if (added == Additions.delta(add) || attempts.isEmpty() || concurrent > 1) {
+        if (storedDuring(add) == Additions.delta(add) || attempts.isEmpty() || concurrent > 1) {
             return Optional.empty();
         }
         String addition = "an addition of " + Additions.delta(add);

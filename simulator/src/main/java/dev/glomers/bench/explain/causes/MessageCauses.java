@@ -1,5 +1,6 @@
 package dev.glomers.bench.explain.causes;
 
+import dev.glomers.checkers.SetChecker;
 import dev.glomers.bench.picture.MessageJournal;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.AnomalyKind;
@@ -17,6 +18,10 @@ import java.util.stream.Stream;
 public final class MessageCauses {
     /** Each value that is followed costs a pass over the journal. */
     private static final int MAX_FOLLOWED = 5;
+
+    /** No lost, late or outdated message explains these. */
+    private static final List<AnomalyKind> INVENTED =
+            List.of(ElleKinds.UNWRITTEN_VALUE, ElleKinds.MISMATCHED_ANSWER, SetChecker.UNEXPECTED_VALUE);
 
     private final TestTraffic traffic;
     private final Scene scene;
@@ -68,7 +73,9 @@ public final class MessageCauses {
     }
 
     private Stream<Anomaly> wrongResults() {
-        return anomalies.stream().filter(anomaly -> anomaly.kind().category() != AnomalyKind.Category.PROGRESS);
+        return anomalies.stream()
+                .filter(anomaly -> anomaly.kind().category() != AnomalyKind.Category.PROGRESS)
+                .filter(anomaly -> !INVENTED.contains(anomaly.kind()));
     }
 
     private Stream<Span> wrongRequests() {
