@@ -191,8 +191,9 @@ class LibraryCheckersTest {
     void aCounterWithoutFinalReadsIsJudged() throws IOException {
         String[] ops = {"add | 1 | 1", "add | 1 | 1", "read | nil | 1"};
         BenchRun run = check("", ops);
-        assertEquals(1, run.exitCode(), run::toString);
+        assertEquals(2, run.exitCode(), run::toString);
         assertSays("; Guessed from the ops: --checker counter.", run);
+        assertSays("its only errors are stale reads", run);
         BenchRun asMaelstrom = check("-w g-counter", ops);
         assertEquals(0, asMaelstrom.exitCode(), asMaelstrom::toString);
         assertSays("; Warning: No read of this counter is marked :final?, and the others are not judged.", asMaelstrom);

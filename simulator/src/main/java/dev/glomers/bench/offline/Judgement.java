@@ -1,5 +1,7 @@
 package dev.glomers.bench.offline;
 
+import dev.glomers.checkers.CounterChecker;
+import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.check.CheckerOption;
 import dev.glomers.bench.check.Checkers;
 import dev.glomers.bench.check.GuessMismatches;
@@ -30,6 +32,7 @@ import java.util.stream.Stream;
  */
 record Judgement(CheckBasis basis, Verdict verdict) {
     private static final String CAS_REGISTER = "cas-register";
+    private static final String G_COUNTER = "g-counter";
 
     /** @param basis follows from the flags and the history as it was found */
     static Judgement of(CheckBasis basis, CheckRequest request, StoredHistory found) {
@@ -77,6 +80,9 @@ record Judgement(CheckBasis basis, Verdict verdict) {
                     .withFirstNote("Guessed from the ops: --checker linearizable --model " + CAS_REGISTER + "."));
         }
         Optional<String> doubt = basis.isGuessed() ? first.doubtAboutChecker(request, found) : Optional.empty();
+        if (doubt.isEmpty() && first.isGuessedCounter()) {
+            return first.ofEventualCounter(request, found);
+        }
         return doubt.or(() -> first.doubtAboutModel(request, found))
                 .map(first::unknown)
                 .orElseGet(() -> first.withBestInitialValues(request, found));
@@ -101,6 +107,28 @@ record Judgement(CheckBasis basis, Verdict verdict) {
                         .history()
                         .clientOps()
                         .anyMatch(op -> op.isOk("read") && Edn.at(op.value(), 1) != null);
+    }
+
+    private boolean isGuessedCounter() {
+        return basis.isGuessed() && basis.library().equals(Optional.of(LibraryChecker.COUNTER));
+    }
+
+    /**
+     * Only marked final reads show that a counter is one of Maelstrom's, and a shortened history has lost them. So a stale
+     * read proves nothing, and only a read that no counter could return does.
+     */
+    private Judgement ofEventualCounter(CheckRequest request, StoredHistory found) {
+        CheckRequest eventual = new CheckRequest(G_COUNTER, null, Map.of(TestOption.STRICT, "true"), request.own());
+        Judgement weaker = of(CheckBasis.of(eventual, found));
+        if (weaker.verdict.anomalies().stream()
+                .anyMatch(anomaly -> anomaly.kind().equals(CounterChecker.IMPOSSIBLE_READ))) {
+            String note = "Guessed from the ops: --workload " + G_COUNTER + " --strict.";
+            return new Judgement(weaker.basis.withFirstNote(note), weaker.verdict);
+        }
+        return unknown(sentence(
+                basis.flag(),
+                "its only errors are stale reads, which an eventually consistent counter such as " + G_COUNTER
+                        + " may return"));
     }
 
     private Judgement unknown(String why) {
