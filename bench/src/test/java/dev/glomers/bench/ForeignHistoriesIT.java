@@ -143,7 +143,7 @@ class ForeignHistoriesIT {
     }
 
     @Test
-    void lostDataIsAWarningAndStrictlyAnError() throws IOException {
+    void onlyTheStrictChecksRejectLostData() throws IOException {
         for (String lost : List.of(
                 "write | 1 | 1 ; read | nil | nil",
                 "write | [3 1] | [3 1] ; read | [3 nil] | [3 nil]",
@@ -159,7 +159,7 @@ class ForeignHistoriesIT {
             assertSays("though a write there had been acknowledged", strict);
         }
         String map = ops("put | [3 1] | [3 1] ; get | [3 nil] | [3 nil]");
-        assertSays("; Warning: Process 1 found nothing", check("history.edn", map, "--format edn"));
+        assertExit(0, check("history.edn", map, ""));
         assertExit(1, check("history.edn", map, "--strict"));
         for (String fine : List.of(
                 "read | nil | nil ; write | 1 | 1",

@@ -154,6 +154,18 @@ public final class Anomaly {
     }
 
     /**
+     * The same anomaly, whose explanation begins with the node that answered its first op, if the history knows that node.
+     * This is for anomalies that a single response proves.
+     */
+    public Anomaly namingNode(History history) {
+        return reworded(words -> ops().stream()
+                .findFirst()
+                .flatMap(history::node)
+                .map(node -> "Node " + node + ": " + words)
+                .orElse(words));
+    }
+
+    /**
      * An anomaly that a checker found in the history of one key, as an anomaly of the whole history. Its explanation
      * begins with the key.
      */

@@ -75,7 +75,8 @@ public record CounterChecker(boolean isStrict) implements Checker {
         wrong.stream().limit(Anomaly.MAX_PER_KIND).forEach(read -> anomalies.add(wrongSum(read, acceptable.toEdn())));
         impossible.stream()
                 .limit(Anomaly.MAX_PER_KIND)
-                .forEach(violation -> anomalies.add(impossibleRead(List.of(violation.read()))));
+                .forEach(violation ->
+                        anomalies.add(impossibleRead(List.of(violation.read())).namingNode(history)));
         return Verdict.of(errors.isEmpty() && impossible.isEmpty(), results).withAnomalies(anomalies);
     }
 

@@ -34,14 +34,14 @@ public record ElementAnomalies(History history) {
 
     /** Elements that a read returned, although no client had added them. */
     public List<Anomaly> unexpected(Collection<?> elements) {
-        return each(
-                SetChecker.UNEXPECTED_VALUE,
-                elements,
-                element -> new Finding(
-                        OpText.value(element) + " was read, but nobody had added it"
-                                + (isSent(element) ? " yet." : "."),
-                        "",
-                        oks(op -> contains(op, element))));
+        return each(SetChecker.UNEXPECTED_VALUE, elements, this::describeUnexpected).stream()
+                .map(anomaly -> anomaly.namingNode(history))
+                .toList();
+    }
+
+    private Finding describeUnexpected(@Nullable Object element) {
+        String words = OpText.value(element) + " was read, but nobody had added it" + (isSent(element) ? " yet." : ".");
+        return new Finding(words, "", oks(op -> contains(op, element)));
     }
 
     private boolean isSent(@Nullable Object element) {

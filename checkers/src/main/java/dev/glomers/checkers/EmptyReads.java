@@ -52,7 +52,9 @@ public final class EmptyReads {
             if (empty.isEmpty()) {
                 return verdict;
             }
-            List<Anomaly> anomalies = empty.stream().map(EmptyReads::anomaly).toList();
+            List<Anomaly> anomalies = empty.stream()
+                    .map(read -> anomaly(read).namingNode(history))
+                    .toList();
             return Verdict.invalid(anomalies.get(0).explanation(), empty.get(0)).withAnomalies(anomalies);
         });
     }
@@ -61,7 +63,7 @@ public final class EmptyReads {
      * @param history its values have the form {@code [key value]}; one with other ops, such as removals, has no such
      *     reads
      */
-    public static List<Op> in(History history) {
+    private static List<Op> in(History history) {
         return in(history, Op::value);
     }
 
@@ -102,7 +104,7 @@ public final class EmptyReads {
     }
 
     /** What is wrong, in a sentence without an end. */
-    public static String describe(Op read) {
+    private static String describe(Op read) {
         Object key = keyOf(read);
         return "Process " + read.shownProcess() + " found nothing" + (key == null ? "" : " at key " + Edn.write(key))
                 + " at index " + read.shownIndex()

@@ -23,6 +23,9 @@ public record ElleAnomalies(Map<String, String> cycleTexts, History checked, His
     /** Separates the cycles in the text of one kind. */
     static final String BETWEEN_CYCLES = "\n\n\n";
 
+    private static final List<AnomalyKind> OF_ONE_RESPONSE =
+            List.of(ElleKinds.UNWRITTEN_VALUE, ElleKinds.MISMATCHED_ANSWER, ElleKinds.FUTURE_READ);
+
     public ElleAnomalies(Map<String, String> cycleTexts, History history) {
         this(cycleTexts, history, history);
     }
@@ -45,10 +48,11 @@ public record ElleAnomalies(Map<String, String> cycleTexts, History checked, His
         for (Object each : all) {
             ElleEntry entry = new ElleEntry(kind, each);
             int position = anomalies.size();
-            anomalies.add(Anomaly.deferred(kind, () -> entry.describe(cycleText(kind, position), checked, whole))
+            Anomaly anomaly = Anomaly.deferred(kind, () -> entry.describe(cycleText(kind, position), checked, whole))
                     .withKeys(entry.keys())
                     .withSubject(entry)
-                    .withOpsOf(whole));
+                    .withOpsOf(whole);
+            anomalies.add(OF_ONE_RESPONSE.contains(kind) ? anomaly.namingNode(whole) : anomaly);
         }
         return anomalies;
     }
@@ -58,11 +62,11 @@ public record ElleAnomalies(Map<String, String> cycleTexts, History checked, His
         return position < cycles.length ? cycles[position] : "";
     }
 
-    /** The entries of those anomalies that are about transactions, in the order of Elle's results. */
-    public static List<ElleEntry> entries(List<Anomaly> anomalies) {
+    /** The anomalies whose subject is an {@link ElleEntry}, in the order of Elle's results. */
+    public static List<Anomaly> withEntries(List<Anomaly> anomalies) {
         return anomalies.stream()
-                .flatMap(anomaly -> anomaly.subject(ElleEntry.class).stream())
-                .sorted(Comparator.comparing(entry -> entry.kind().name()))
+                .filter(anomaly -> anomaly.subject(ElleEntry.class).isPresent())
+                .sorted(Comparator.comparing(anomaly -> anomaly.kind().name()))
                 .toList();
     }
 
@@ -71,15 +75,23 @@ public record ElleAnomalies(Map<String, String> cycleTexts, History checked, His
      * about particular transactions.
      */
     public static Optional<String> simplestExplanation(List<Anomaly> anomalies) {
-        Optional<TransactionAnomaly> simplest = entries(anomalies).stream()
-                .flatMap(entry -> entry.transactions().stream())
-                .min(Comparator.comparing(TransactionAnomaly::isCycle));
+        Optional<Anomaly> simplest = withEntries(anomalies).stream()
+                .filter(anomaly -> transactionsOf(anomaly).isPresent())
+                .min(Comparator.comparing(ElleAnomalies::isCycle));
         if (simplest.isPresent()) {
-            return Optional.of(simplest.get().words());
+            return simplest.map(Anomaly::explanation);
         }
         return anomalies.stream()
                 .filter(anomaly -> anomaly.kind().equals(ElleKinds.INCOMPATIBLE_ORDER))
                 .findFirst()
                 .map(Anomaly::explanation);
+    }
+
+    private static Optional<TransactionAnomaly> transactionsOf(Anomaly anomaly) {
+        return anomaly.subject(ElleEntry.class).flatMap(ElleEntry::transactions);
+    }
+
+    private static boolean isCycle(Anomaly anomaly) {
+        return transactionsOf(anomaly).filter(TransactionAnomaly::isCycle).isPresent();
     }
 }

@@ -1,5 +1,6 @@
 package dev.glomers.checkers.elle;
 
+import dev.glomers.checkers.OpText;
 import static dev.glomers.checkers.ResultMap.get;
 import static dev.glomers.checkers.ResultMap.text;
 
@@ -190,6 +191,11 @@ public record TransactionAnomaly(
                     "T1 read " + text(read instanceof List<?> all && all.size() > 2 ? all.get(2) : null)
                             + ", but what it had read or written before makes " + text(get(entry, "expected")) + ".";
                 case "duplicate-elements" -> "T1 saw an element more than once.";
+                case "unwritten-value" -> element(entry) + ", but no transaction wrote that value to it.";
+                case "future-read" -> element(entry) + ", but wrote that value only later.";
+                case "mismatched-answer" ->
+                    "T1 requested " + text(get(entry, "expected")) + ", but the response was "
+                            + text(get(reader.op, "value")) + ".";
                 default -> "T1 can't have seen this.";
             };
             return new TransactionAnomaly(name, words, List.of(reader), List.of(), List.of(index));
@@ -200,6 +206,10 @@ public record TransactionAnomaly(
         String but = writer.type().equals("fail") ? ", but T1 failed." : ", but T1 went on and wrote to it again.";
         Reason reason = new Reason("wr", writer.write(step.get(1), value), index, seen);
         return new TransactionAnomaly(name, seen + but, List.of(writer, reader), List.of(reason), List.of());
+    }
+
+    private static String element(Map<?, ?> entry) {
+        return "T1 read " + OpText.value(get(entry, "element")) + " from key " + text(Edn.at(entry, "mop", 1));
     }
 
     public boolean isCycle() {

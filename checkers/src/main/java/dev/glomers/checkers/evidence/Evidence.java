@@ -70,7 +70,7 @@ public final class Evidence {
             }
         });
         List<Anomaly> anomalies = StoredResults.anomalies(verdict, scene.history());
-        evidence.transactions(ElleAnomalies.entries(anomalies));
+        evidence.transactions(ElleAnomalies.withEntries(anomalies));
         Map<?, ?> workload = ResultMap.map(verdict.results(), Checks.WORKLOAD);
         Map<?, ?> results = ResultMap.map(workload, "results");
         // Other objects than registers have results without :linearizable.
@@ -94,14 +94,15 @@ public final class Evidence {
                 file, Explained.of(name) + error.words(), () -> OrderPicture.svg(title, error, scene)));
     }
 
-    private void transactions(List<ElleEntry> entries) {
+    private void transactions(List<Anomaly> anomalies) {
         Map<AnomalyKind, Integer> counts = new LinkedHashMap<>();
-        for (ElleEntry entry : entries) {
+        for (Anomaly anomaly : anomalies) {
+            ElleEntry entry = anomaly.subject(ElleEntry.class).orElseThrow();
             int number = counts.getOrDefault(entry.kind(), 0);
             Optional<TransactionAnomaly> shown = number < MAX_PICTURES ? entry.transactions() : Optional.empty();
             if (shown.isPresent()) {
                 counts.put(entry.kind(), number + 1);
-                String words = number == 0 ? entry.kind() + ": " + shown.get().words() : "";
+                String words = number == 0 ? entry.kind() + ": " + anomaly.explanation() : "";
                 String file = "elle/" + fileName(entry.kind().name()) + "/" + number + ".svg";
                 files.add(new EvidenceFile(file, words, () -> new AnomalyPicture(shown.get()).svg()));
             }

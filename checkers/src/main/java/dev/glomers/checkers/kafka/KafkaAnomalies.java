@@ -58,9 +58,10 @@ public final class KafkaAnomalies {
                     InLog subject = new InLog(key, error, anomalies.size(), !known.addAll(error.messages()));
                     Supplier<Finding> finding = () -> describe(
                             key, error, Objects.requireNonNull(logs.get().get(key)), history);
-                    anomalies.add(Anomaly.deferred(KafkaKinds.named(error.type()), finding)
+                    Anomaly anomaly = Anomaly.deferred(KafkaKinds.named(error.type()), finding)
                             .withKey(key)
-                            .withSubject(subject));
+                            .withSubject(subject);
+                    anomalies.add(anomaly.kind().equals(KafkaKinds.UNSENT) ? anomaly.namingNode(history) : anomaly);
                 }
             }
         });

@@ -168,7 +168,7 @@ record WorkloadResults(Map<?, ?> results, Map<String, String> explanations, Hist
         for (Object error : firstItems("impossible-reads")) {
             List<Op> ops = ResultMap.ops(error);
             if (!ops.isEmpty()) {
-                anomalies.add(CounterChecker.impossibleRead(ops));
+                anomalies.add(CounterChecker.impossibleRead(ops).namingNode(history));
             }
         }
         return anomalies;

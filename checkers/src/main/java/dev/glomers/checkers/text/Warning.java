@@ -51,6 +51,7 @@ public record Warning(Kind kind, String node, Sentences advice) {
         MALFORMED_RESPONSE(FAILURE),
         UNDONE_TASK(UNDECIDED),
         FEW_RESULTS(UNDECIDED),
+        WEAKER_MODEL(UNDECIDED),
         LARGE_OFFSETS(UNDECIDED),
         SLOW_START(UNDECIDED),
         ENDLESS_RETRY(UNDECIDED),

@@ -1,5 +1,6 @@
 package dev.glomers.checkers.warning;
 
+import java.util.function.Predicate;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
@@ -83,11 +84,21 @@ public final class ErrorReplies {
      * @param hasOwnCodes whether the workload can declare error codes of its own as definite
      */
     public static List<String> of(History history, boolean hasOwnCodes) {
+        Predicate<Reply> hasOwnCode = reply -> hasOwnCodes && reply.name.equals(UNKNOWN) && reply.op.type() == OpType.FAIL;
+        return describeAll(history, reply -> !reply.lacksCode() && !hasOwnCode.test(reply));
+    }
+
+    /** The same for the errors that violate the protocol, because they have no integer as their code. */
+    static List<String> withoutCode(History history) {
+        return describeAll(history, Reply::lacksCode);
+    }
+
+    private static List<String> describeAll(History history, Predicate<Reply> isWanted) {
         Map<List<String>, List<Reply>> groups = new LinkedHashMap<>();
         history.clientOps()
                 .filter(op -> op.type() == OpType.FAIL || op.type() == OpType.INFO)
                 .flatMap(op -> Reply.of(op).stream())
-                .filter(reply -> !(hasOwnCodes && reply.name.equals(UNKNOWN) && reply.op.type() == OpType.FAIL))
+                .filter(isWanted)
                 .forEach(
                         reply -> groups.computeIfAbsent(List.of(reply.op.f(), reply.kind()), first -> new ArrayList<>())
                                 .add(reply));

@@ -1,5 +1,6 @@
 package dev.glomers.checkers.warning;
 
+import java.util.stream.Stream;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.elle.StrictReads;
 import dev.glomers.checkers.history.ClientAssignment;
@@ -18,7 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * The warnings about a history that hold whichever checker judges it. {@link UncheckedAnomalies} has those that depend on
+ * The warnings about a history that hold whichever checker judges it. {@link CheckerWarnings} has those that depend on
  * the checker.
  */
 public final class HistoryWarnings {
@@ -41,10 +42,16 @@ public final class HistoryWarnings {
 
     /** The warnings that can fail a test, which even a search with thousands of tests needs. */
     public static List<Warning> onResponses(History history) {
-        List<Warning> warnings = new ArrayList<>();
-        MalformedReplies.of(history).ifPresent(text -> warnings.add(new Warning(Kind.MALFORMED_RESPONSE, text)));
+        List<Warning> warnings = new ArrayList<>(onMalformedResponses(history));
         onLargeOffsets(history).ifPresent(warnings::add);
         return warnings;
+    }
+
+    /** Reports the responses and the errors that do not have the form which Maelstrom's protocol demands. */
+    public static List<Warning> onMalformedResponses(History history) {
+        return Stream.concat(MalformedReplies.of(history).stream(), ErrorReplies.withoutCode(history).stream())
+                .map(text -> new Warning(Kind.MALFORMED_RESPONSE, text))
+                .toList();
     }
 
     /** Jepsen's checker of logs fills a vector up to the largest offset of each key, and a vector's index is an int. */
@@ -71,7 +78,7 @@ public final class HistoryWarnings {
      *
      * @param nodes the nodes that serve clients. If they are unknown, there is only a report if all of them stopped
      */
-    public static List<String> onSilence(History history, List<String> nodes, int concurrency) {
+    public static List<Warning> onSilence(History history, List<String> nodes, int concurrency) {
         int count = Math.max(1, nodes.size());
         long[] heard = new long[count];
         long[] unanswered = new long[count];
@@ -97,6 +104,7 @@ public final class HistoryWarnings {
                         + UnitFormat.seconds(heard[i]) + " of " + UnitFormat.seconds(whole) + ", and the history"
                         + " records no fault: the verdict says nothing about the last " + Plural.of(unanswered[i], "op")
                         + ".")
+                .map(text -> new Warning(Kind.UNANSWERED, text))
                 .toList();
     }
 

@@ -114,7 +114,7 @@ public final class FailureSentences {
 
     /** The explanation to show first for anomalies of transactions or logs. It is empty if none has a short one. */
     public static Optional<String> simplestExplanation(List<Anomaly> anomalies) {
-        if (!ElleAnomalies.entries(anomalies).isEmpty()) {
+        if (!ElleAnomalies.withEntries(anomalies).isEmpty()) {
             return ElleAnomalies.simplestExplanation(anomalies);
         }
         return KafkaAnomalies.causesFirst(anomalies).stream().findFirst().map(Anomaly::explanation);

@@ -9,9 +9,6 @@ import dev.glomers.checkers.SetFullChecker;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.HistoryFile;
 import dev.glomers.checkers.kafka.KafkaChecker;
-import dev.glomers.checkers.linearizable.Linearizability;
-import dev.glomers.checkers.linearizable.LinearizableRegisterChecker;
-import dev.glomers.checkers.linearizable.Models;
 import dev.glomers.checkers.text.Sentences;
 import dev.glomers.checkers.text.Warning;
 import java.io.StringReader;
@@ -39,8 +36,10 @@ class HistoryWarningsTest {
                 HistoryWarnings.of(history(ops)).stream().map(Warning::text).toList());
     }
 
-    private static String unchecked(Checker checker, String ops) {
-        return oneLineEach(new UncheckedAnomalies(history(ops), checker).withFixes());
+    private static String onFinalReads(Checker checker, String ops) {
+        return CheckerWarnings.onFinalReads(history(ops), checker)
+                .map(Warning::text)
+                .orElse("");
     }
 
     private static String oneLineEach(List<String> remarks) {
@@ -61,18 +60,18 @@ class HistoryWarningsTest {
 
     @Test
     void ofCountersAndBroadcastTheMarkedReadsAreTheFinalOnes() {
-        assertEquals("", unchecked(new CounterChecker(), ADD + READ.formatted(", :final? true", "ok", "1")));
+        assertEquals("", onFinalReads(new CounterChecker(), ADD + READ.formatted(", :final? true", "ok", "1")));
         assertEquals(
                 NO_READ,
-                unchecked(
+                onFinalReads(
                         new CounterChecker(),
                         READ.formatted("", "ok", "1") + ADD + READ.formatted(", :final? true", "info", "nil")));
     }
 
     @Test
     void ofASetTheReadsAfterTheLastAddAreTheFinalOnes() {
-        assertEquals("", unchecked(SET, ADD + READ.formatted("", "ok", "[1]")));
-        assertEquals(NO_READ, unchecked(SET, READ.formatted("", "ok", "[]") + ADD));
+        assertEquals("", onFinalReads(SET, ADD + READ.formatted("", "ok", "[1]")));
+        assertEquals(NO_READ, onFinalReads(SET, READ.formatted("", "ok", "[]") + ADD));
     }
 
     @Test
@@ -86,9 +85,9 @@ class HistoryWarningsTest {
                 {:type :ok, :process 0, :f :assign, :value ["1"], :seek-to-beginning? true}
                 """;
         String missing = "No final poll succeeded, so the last acknowledged values and late losses were not checked.";
-        assertEquals("", unchecked(new KafkaChecker(), seek + poll.formatted("ok")));
-        assertEquals(missing, unchecked(new KafkaChecker(), poll.formatted("ok") + seek + poll.formatted("fail")));
-        assertEquals(missing, unchecked(new KafkaChecker(), poll.formatted("ok")));
+        assertEquals("", onFinalReads(new KafkaChecker(), seek + poll.formatted("ok")));
+        assertEquals(missing, onFinalReads(new KafkaChecker(), poll.formatted("ok") + seek + poll.formatted("fail")));
+        assertEquals(missing, onFinalReads(new KafkaChecker(), poll.formatted("ok")));
     }
 
     @ParameterizedTest
@@ -200,24 +199,9 @@ class HistoryWarningsTest {
     }
 
     @Test
-    void anEmptyReadIsAllowedOnlyIfTheCheckerAcceptsIt() {
-        String ops = """
-                {:type :invoke, :process 0, :f :write, :value [0 1]}
-                {:type :ok, :process 0, :f :write, :value [0 1]}
-                {:type :invoke, :process 1, :f :read, :value [0 nil]}
-                {:type :ok, :process 1, :f :read, :value [0 nil]}
-                """;
-        Checker ofMaelstrom = LinearizableRegisterChecker.withDefaults();
-        assertEquals("", unchecked(ofMaelstrom.strict(), ops));
-        assertEquals("", unchecked(Linearizability.of(Models.register()).independent(), ops));
-        assertTrue(unchecked(Linearizability.of(Models.casRegister()).independent(), ops)
-                .endsWith("The check accepts such reads."));
-    }
-
-    @Test
     void whatAStrictCheckerRejectsIsNotCalledAllowed() {
         String ops = ADD + READ.formatted("", "ok", "[1 1]");
-        assertEquals("", unchecked(SET.strict(), ops));
+        assertEquals(List.of(), new UncheckedAnomalies(history(ops), SET.strict()).withFixes());
     }
 
     @Test

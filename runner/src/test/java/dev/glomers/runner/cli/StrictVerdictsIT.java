@@ -2,6 +2,7 @@ package dev.glomers.runner.cli;
 
 import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.needs.Need;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Broken nodes that Maelstrom's checkers accept do not pass, unless the user asks for Maelstrom's verdict. */
@@ -73,8 +75,30 @@ class StrictVerdictsIT {
                 "run", experiment.toString(), "--engine=" + engine, "--no-shrink", "--results=" + folder.resolve("r")));
 
         assertEnds(1, printed, "nobody had added it", STRICTER);
+        assertTrue(onlyCell().explanation().matches("(?s).*Node n\\d: \\d+ was read.*"), printed::toString);
         assertEquals(CellStatus.INVALID, onlyCell().status());
         assertEquals(isMaelstrom ? CellStatus.VALID : null, onlyCell().maelstromVerdict());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            txn-rw-register          | Node n0: T1 read "null" from key
+            txn-rw-register -- short | Node n0: T1 requested [[
+            g-counter                | Node n0: Process 0 read 100
+            """)
+    void anInventedValueIsNamedWithItsNodeAndGetsNoUnrelatedCause(String flags, String words) {
+        Printed printed = test(NODES.resolve("invents.py"), "--node-count 1 --rate 20 --time-limit 2 " + flags);
+
+        assertEnds(1, printed, words);
+        assertFalse(printed.out().contains("Hint: "), printed::toString);
+    }
+
+    @Test
+    void anErrorWithoutACodeFails() {
+        Path node = NODES.resolve("invents.py");
+        String flags = "g-counter --node-count 1 --rate 30 --time-limit 2 -- no-code";
+
+        assertEnds(1, test(node, flags), "malformed-response", "an error without an integer as its code");
     }
 
     @Test
@@ -82,7 +106,7 @@ class StrictVerdictsIT {
         Path node = NODES.resolve("forgetful.py");
         String flags = "lin-kv --node-count 1 --concurrency 2 --rate 20 --time-limit 3";
 
-        assertEnds(1, test(node, flags), "found nothing at key 0", STRICTER);
+        assertEnds(1, test(node, flags), "Node n0: Process", "found nothing at key 0", STRICTER);
         assertEnds(0, test(node, flags + " --no-strict"));
     }
 

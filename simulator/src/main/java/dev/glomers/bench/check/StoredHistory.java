@@ -1,5 +1,8 @@
 package dev.glomers.bench.check;
 
+import dev.glomers.checkers.warning.CheckerWarnings;
+import dev.glomers.checkers.elle.ConsistencyModels;
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.nemesis.FaultTraffic;
 import dev.glomers.bench.support.store.TestMap;
@@ -125,13 +128,19 @@ public record StoredHistory(
             key = key(String.valueOf(directory.getFileName()));
         }
         Optional<Path> text = StoreFile.find(path.resolveSibling(TEXT));
-        return new StoredHistory(
-                name.toString(),
-                withFaultEffects(store, read.history()),
-                readOptions(store, shownStore),
-                key,
-                text,
-                read.assumptions());
+        Optional<StoredOptions> options = readOptions(store, shownStore);
+        History ops = withFaultEffects(store, read.history());
+        History withNodes =
+                options.flatMap(StoredHistory::clients).map(ops::withClients).orElse(ops);
+        return new StoredHistory(name.toString(), withNodes, options, key, text, read.assumptions());
+    }
+
+    /** Empty unless the workload is one of Maelstrom's, since the client of another one may choose its nodes itself. */
+    private static Optional<ClientAssignment> clients(StoredOptions test) {
+        boolean isKnown = Checkers.workloads().contains(test.workload())
+                && test.concurrency() > 0
+                && !test.clientNodes().isEmpty();
+        return isKnown ? Optional.of(new ClientAssignment(test.clientNodes(), test.concurrency())) : Optional.empty();
     }
 
     /** Marks the faults that met nothing, according to the counts in the store's results. */
@@ -276,15 +285,18 @@ public record StoredHistory(
         return Optional.of(with(History.part(ops), "the ops happened in the order of their times"));
     }
 
-    /**
-     * Warns about what the checker of the store's workload does not judge. Empty if that is not one of Maelstrom's
-     * workloads.
-     */
-    public List<String> uncheckedAnomalies() {
-        return asked.flatMap(test -> WorkloadFactory.create(
-                        test.workload(), WorkloadOptions.forChecker(test.consistencyModels(), false)))
-                .map(workload -> new UncheckedAnomalies(history, workload.checker()).withFixes())
-                .orElse(List.of());
+    /** Warns of what the checker of the store's workload does not judge. Empty if that is not one of Maelstrom's workloads. */
+    public List<Warning> warningsOfChecker() {
+        List<String> models = asked.map(StoredOptions::consistencyModels).orElse(ConsistencyModels.DEFAULT);
+        List<Warning> warnings = new ArrayList<>();
+        asked.flatMap(test -> WorkloadFactory.create(test.workload(), WorkloadOptions.forChecker(models, false)))
+                .ifPresent(workload -> {
+                    warnings.addAll(CheckerWarnings.of(workload.checker(), models));
+                    new UncheckedAnomalies(history, workload.checker())
+                            .withFixes()
+                            .forEach(text -> warnings.add(new Warning(Warning.Kind.UNCHECKED_ANOMALY, text)));
+                });
+        return warnings;
     }
 
     private StoredHistory with(History other, String assumption) {

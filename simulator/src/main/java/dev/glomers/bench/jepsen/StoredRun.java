@@ -183,7 +183,10 @@ public final class StoredRun {
 
     /** @param isInOurWords whether the results of the workload come from our checker */
     private TestResult result(EdnMap results, Path directory, boolean isInOurWords) {
-        History ops = history.orElse(new History(List.of()));
+        History ops = scene.filter(known -> !known.clients().nodes().isEmpty())
+                .map(Scene::historyWithNodes)
+                .or(() -> history)
+                .orElse(new History(List.of()));
         TestEvidence stored = StoredEvidence.of(
                 results,
                 scene.orElseGet(() -> TestLogs.scene(ops, store)),
@@ -314,8 +317,7 @@ public final class StoredRun {
                         .ifPresent(warnings::add);
             }
             store.flatMap(directory -> Recheck.history(directory, history))
-                    .ifPresent(stored -> stored.uncheckedAnomalies()
-                            .forEach(text -> addIfNew(warnings, Warning.Kind.UNCHECKED_ANOMALY, text)));
+                    .ifPresent(stored -> warnings.addAll(stored.warningsOfChecker()));
         }
         List<?> ofBench = new ArrayList<>(results.map("bench").items("warnings"));
         int busyMachine = (int)

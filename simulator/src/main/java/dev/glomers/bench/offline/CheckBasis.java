@@ -1,5 +1,6 @@
 package dev.glomers.bench.offline;
 
+import dev.glomers.checkers.warning.CheckerWarnings;
 import dev.glomers.bench.check.CheckOptions;
 import dev.glomers.bench.check.CheckSettings;
 import dev.glomers.bench.check.CheckTrait;
@@ -18,9 +19,9 @@ import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.text.Warning;
+import dev.glomers.checkers.text.Warning.Kind;
 import dev.glomers.checkers.warning.ErrorReplies;
 import dev.glomers.checkers.warning.HistoryWarnings;
-import dev.glomers.checkers.warning.MalformedReplies;
 import dev.glomers.checkers.warning.UncheckedAnomalies;
 import dev.glomers.checkers.warning.UnsentValues;
 import java.nio.file.Path;
@@ -39,6 +40,7 @@ import java.util.stream.Collectors;
  * @param core the part of the checker that judges the workload, without the counts of ops
  * @param history in the form that the checker expects
  * @param values the options of a {@link LibraryChecker}, including those that were assumed
+ * @param options those that all checkers have
  * @param isGuessed whether only the names of the ops say that this is the right workload or checker
  * @param lines describe the options that are not from flags, and where they come from
  */
@@ -49,6 +51,7 @@ record CheckBasis(
         Checker core,
         StoredHistory history,
         Map<CheckerOption, String> values,
+        CheckOptions options,
         boolean isGuessed,
         List<String> lines) {
     private static final String WORKLOAD = "workload";
@@ -153,7 +156,7 @@ record CheckBasis(
         Checker whole = found.history().hasOnlyCompletions()
                 ? CompletionsOnly.checker(checker.label(), core, options, values)
                 : core;
-        return new CheckBasis("checker", checker.label(), whole, core, found, values, isGuessed, lines);
+        return new CheckBasis("checker", checker.label(), whole, core, found, values, options, isGuessed, lines);
     }
 
     private static CheckOptions defaults(StoredHistory found) {
@@ -197,7 +200,7 @@ record CheckBasis(
                 .create(WorkloadOptions.forChecker(options.consistencyModels(), options.strict()))
                 .checker();
         return new CheckBasis(
-                WORKLOAD, workload, checker, core, found.forWorkload(workload), Map.of(), isGuessed, lines);
+                WORKLOAD, workload, checker, core, found.forWorkload(workload), Map.of(), options, isGuessed, lines);
     }
 
     /** Empty if a workload's checker judges the history. */
@@ -213,7 +216,7 @@ record CheckBasis(
     CheckBasis withFirstNote(String note) {
         List<String> more = new ArrayList<>(List.of(note));
         more.addAll(lines);
-        return new CheckBasis(kind, name, checker, core, history, values, isGuessed, more);
+        return new CheckBasis(kind, name, checker, core, history, values, options, isGuessed, more);
     }
 
     /** All that was assumed about the history and the options, in sentences. */
@@ -226,29 +229,38 @@ record CheckBasis(
         return notes;
     }
 
-    /** Why the verdict may prove little. */
-    List<String> warnings() {
-        List<String> warnings = new ArrayList<>(core.warnings());
+    /** The warnings that no later op could undo. */
+    List<Warning> violations() {
+        return kind.equals(WORKLOAD) ? HistoryWarnings.onMalformedResponses(history.history()) : List.of();
+    }
+
+    /** What a whole history shows beside its verdict. */
+    List<Warning> warnings() {
+        List<Warning> warnings = new ArrayList<>(CheckerWarnings.of(core, options.consistencyModels()));
         Optional<StoredOptions> storedOptions = history.asked().filter(test -> test.concurrency() > 0);
-        List<String> nodes = storedOptions.map(StoredOptions::nodes).orElse(List.of());
+        List<String> nodes = storedOptions.map(StoredOptions::clientNodes).orElse(List.of());
         int clients = storedOptions.map(StoredOptions::concurrency).orElse(1);
-        warnings.addAll(HistoryWarnings.onSilence(history.history(), nodes, clients));
         History ops = history.history();
+        warnings.addAll(HistoryWarnings.onSilence(ops, nodes, clients));
+        warnings.addAll(violations());
         // Fixes are for those who write nodes. Only a store shows that the history is that of such a node.
         boolean isOfNodes = history.asked().isPresent();
         if (kind.equals(WORKLOAD)) {
-            MalformedReplies.of(ops).ifPresent(warnings::add);
             if (Checkers.workloads().contains(name)) {
-                warnings.addAll(ErrorReplies.of(ops, false));
+                ErrorReplies.of(ops, false).forEach(text -> warnings.add(new Warning(Kind.FAILED_REQUESTS, text)));
             }
-            (isOfNodes ? UnsentValues.remark(ops) : UnsentValues.withoutFix(ops)).ifPresent(warnings::add);
-            Checkers.nothingJudged(name, ops).ifPresent(warnings::add);
+            (isOfNodes ? UnsentValues.remark(ops) : UnsentValues.withoutFix(ops))
+                    .ifPresent(text -> warnings.add(new Warning(Kind.UNCHECKED_ANOMALY, text)));
+            Checkers.nothingJudged(name, ops).ifPresent(text -> warnings.add(new Warning(Kind.FEW_RESULTS, text)));
         }
-        HistoryWarnings.onFewResults(ops).map(Warning::text).ifPresent(warnings::add);
+        HistoryWarnings.onFewResults(ops).ifPresent(warnings::add);
         // The checkers of Maelstrom's other workloads get the ops of one key at a time.
         boolean seesKeys = name.equals("lin-kv") || !Checkers.workloads().contains(name);
-        UncheckedAnomalies unchecked = new UncheckedAnomalies(seesKeys ? ops : history.values(), core);
-        warnings.addAll(isOfNodes ? unchecked.withFixes() : unchecked.withoutFixes());
+        History seen = seesKeys ? ops : history.values();
+        CheckerWarnings.onFinalReads(seen, core).ifPresent(warnings::add);
+        UncheckedAnomalies unchecked = new UncheckedAnomalies(seen, core);
+        (isOfNodes ? unchecked.withFixes() : unchecked.withoutFixes())
+                .forEach(text -> warnings.add(new Warning(Kind.UNCHECKED_ANOMALY, text)));
         return warnings;
     }
 }

@@ -1,5 +1,6 @@
 package dev.glomers.bench.offline;
 
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.bench.check.Cutoff;
 import dev.glomers.bench.support.EdnJson;
 import dev.glomers.checkers.Verdict;
@@ -19,8 +20,10 @@ import tools.jackson.databind.node.ObjectNode;
  * @param kind {@code workload} or {@code checker}: which flag names the checker that judged the history
  * @param name the name of that workload or checker
  * @param operations how many operations the clients of the history completed or left open
+ * @param verdict that of the checkers, with the consequences of the warnings
+ * @param ofCheckers the verdict without those consequences
  * @param notes what was assumed about the history and the options, a sentence each
- * @param warnings why the verdict may prove little
+ * @param warnings what the history shows beside the verdict of its checkers
  * @param explanations why the history is not valid, and which files were written
  * @param cutoff present if the history was cut short
  */
@@ -29,16 +32,25 @@ public record CheckReport(
         String name,
         long operations,
         Verdict verdict,
+        Verdict ofCheckers,
         List<String> notes,
-        List<String> warnings,
+        List<Warning> warnings,
         List<String> explanations,
         Optional<Cutoff> cutoff) {
+    /** The texts of the warnings that are not among the explanations. */
+    public List<String> otherWarnings() {
+        return warnings.stream()
+                .map(Warning::text)
+                .filter(text -> !explanations.contains(text))
+                .toList();
+    }
+
     /** The results as EDN, with the sentences as comments around them. */
     public String toEdn() {
         StringBuilder text = new StringBuilder();
         notes.forEach(note -> text.append(comment(note)));
         text.append(verdict.explain()).append('\n');
-        warnings.forEach(warning -> text.append(comment("Warning: " + warning)));
+        otherWarnings().forEach(warning -> text.append(comment("Warning: " + warning)));
         explanations.forEach(sentence -> text.append(comment(sentence)));
         return text.toString();
     }
@@ -52,7 +64,7 @@ public record CheckReport(
         json.set("valid", EdnJson.of(verdict.validity().toEdn()));
         json.put(kind, name);
         json.set("notes", EdnJson.of(notes));
-        json.set("warnings", EdnJson.of(warnings));
+        json.set("warnings", EdnJson.of(warnings.stream().map(Warning::text).toList()));
         json.set("findings", EdnJson.of(explanations));
         json.set("results", EdnJson.of(verdict.toEdn()));
         return json;

@@ -99,6 +99,11 @@ public record CheckRequest(
         }
     }
 
+    /** Whether the user has named a checker or what it demands, so that its verdict may differ from that of the test. */
+    boolean changesCheck() {
+        return checker != null || !lacks(TestOption.CONSISTENCY_MODELS) || !lacks(TestOption.AVAILABILITY);
+    }
+
     boolean lacks(TestOption option) {
         return !common.containsKey(option);
     }

@@ -1,5 +1,11 @@
 package dev.glomers.bench.offline;
 
+import dev.glomers.checkers.AnomalyKind;
+import dev.glomers.bench.result.Consequences;
+import dev.glomers.bench.explain.Explanation;
+import java.util.LinkedHashMap;
+import org.jspecify.annotations.Nullable;
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.bench.check.Cutoff;
 import dev.glomers.bench.check.EvidenceFiles;
 import dev.glomers.bench.check.StoredHistory;
@@ -35,6 +41,8 @@ import java.util.zip.ZipException;
 
 /** Reads a history from a file or a store, checks it, and explains the verdict. */
 public final class HistoryCheck {
+    private static final String VIOLATION = "A response violates the protocol.";
+
     private HistoryCheck() {}
 
     /**
@@ -55,32 +63,63 @@ public final class HistoryCheck {
         StoredHistory found = read(file, workingDirectory);
         CheckBasis first = basis(request, found);
         Optional<Cutoff> cutoff = StoredCutoff.of(StoredHistory.fileOf(whole), found.history(), first.name());
-        // The warnings would only say what the test did not get to.
-        Supplier<List<String>> warnings = cutoff.isPresent()
-                ? List::of
+        // The other warnings would only say what the test did not get to.
+        Supplier<List<Warning>> warnings = cutoff.isPresent()
+                ? first::violations
                 : BackgroundPart.begin(first.history().history(), first::warnings);
         Judgement judgement =
                 cutoff.isPresent() ? ofPart(cutoff.get(), request, found) : Judgement.of(first, request, found);
         Path store = Files.isDirectory(whole) ? whole : Objects.requireNonNull(whole.getParent());
         List<String> explanations = new ArrayList<>(explain(judgement, store, out.isPresent()));
-        if (results.isPresent()) {
-            explanations.addAll(results.get().write(judgement, store));
-        }
-        List<String> allWarnings = new ArrayList<>(warnings.get());
+        List<Warning> allWarnings = new ArrayList<>(warnings.get());
         if (judgement.verdict().validity() == Validity.VALID && hasFailed(store, whole)) {
-            allWarnings.add("The test itself was invalid, as its results.edn says. This check judges only the history,"
-                    + " and neither server errors nor assertions.");
+            allWarnings.add(new Warning(
+                    request.changesCheck() ? Warning.Kind.NOTE : Warning.Kind.OTHER_VERDICT,
+                    "The test itself was invalid, as its results.edn says. This check judges only the history,"
+                            + " and neither server errors nor assertions."));
+        }
+        List<Explanation> reasons = Consequences.addTo(
+                List.of(),
+                allWarnings,
+                judgement.verdict().validity(),
+                first.options().strict());
+        explanations.addAll(0, reasons.stream().map(Explanation::text).toList());
+        Verdict verdict = withReasons(judgement.verdict(), reasons);
+        if (results.isPresent()) {
+            explanations.addAll(results.get().write(judgement, verdict, store));
         }
         CheckBasis basis = judgement.basis();
         return new CheckReport(
                 basis.kind(),
                 basis.name(),
                 countOperations(found.history()),
+                verdict,
                 judgement.verdict(),
                 basis.notes(),
                 allWarnings,
                 explanations,
                 cutoff);
+    }
+
+    /** Adds a part to the results for each kind of warning that keeps the history from passing. */
+    private static Verdict withReasons(Verdict verdict, List<Explanation> reasons) {
+        Map<String, Verdict> parts = new LinkedHashMap<>();
+        for (Explanation reason : reasons) {
+            boolean isViolation = reason.kind() == Explanation.Kind.VIOLATION;
+            parts.putIfAbsent(
+                    reason.key(),
+                    isViolation
+                            ? Verdict.invalid(new AnomalyKind(reason.key(), VIOLATION), reason.text())
+                            : Verdict.unknown(reason.text()));
+        }
+        if (parts.isEmpty()) {
+            return verdict;
+        }
+        Verdict ofWarnings = Verdict.compose(parts);
+        Map<Keyword, @Nullable Object> results = new LinkedHashMap<>(verdict.results());
+        results.putAll(ofWarnings.results());
+        return verdict.with(verdict.validity().and(ofWarnings.validity()), results)
+                .withAnomalies(ofWarnings.anomalies());
     }
 
     /** The simulator writes a history only after the last op, and its log lacks what the checkers need of an op. */
@@ -93,7 +132,7 @@ public final class HistoryCheck {
         Verdict verdict = Verdict.compose(Map.of(Checks.WORKLOAD, Verdict.unknown(why)));
         String workload = TestFacts.of(store).parameters().getOrDefault("workload", "");
         return Optional.of(new CheckReport(
-                "workload", workload, 0, verdict, List.of(), List.of(), List.of("Unknown: " + why), cutoff));
+                "workload", workload, 0, verdict, verdict, List.of(), List.of(), List.of("Unknown: " + why), cutoff));
     }
 
     private static Judgement ofPart(Cutoff cutoff, CheckRequest request, StoredHistory found) {

@@ -46,13 +46,14 @@ record ResultsDirectory(Path path, Path name) {
     /**
      * Writes the files, and returns sentences that say so, or that an anomaly could not be drawn.
      *
+     * @param whole the verdict with the consequences of the warnings
      * @param store the directory of the history, which may also have the messages of its test
      */
-    List<String> write(Judgement judgement, Path store) throws IOException {
+    List<String> write(Judgement judgement, Verdict whole, Path store) throws IOException {
         CheckBasis basis = judgement.basis();
         Verdict verdict = judgement.verdict();
         Scene scene = basis.history().scene(basis.name(), Fault.kinds());
-        StoreFile.write(path.resolve("results.edn"), verdict.explain() + "\n");
+        StoreFile.write(path.resolve("results.edn"), whole.explain() + "\n");
         StoreFile.write(path.resolve("timeline.html"), Timeline.html(scene));
         if (basis.history().hasTimes()) {
             StoreFile.write(path.resolve("latency-raw.svg"), TimePlots.latencies(scene));

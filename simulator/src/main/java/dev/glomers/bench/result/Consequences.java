@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Turns the warnings about a test into the reasons for which it does not pass. */
-final class Consequences {
+public final class Consequences {
     private Consequences() {}
 
     /**
@@ -18,7 +18,7 @@ final class Consequences {
      * @param validity what the checkers have found
      * @param isStrict if false, only what Maelstrom would not survive has a consequence
      */
-    static List<Explanation> addTo(
+    public static List<Explanation> addTo(
             List<Explanation> observed, List<Warning> warnings, Validity validity, boolean isStrict) {
         List<Explanation> all = new ArrayList<>(observed);
         all.removeIf(each -> each.kind() == Kind.VIOLATION || each.kind() == Kind.DOUBT);

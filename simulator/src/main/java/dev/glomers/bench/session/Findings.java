@@ -1,5 +1,6 @@
 package dev.glomers.bench.session;
 
+import dev.glomers.checkers.warning.CheckerWarnings;
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.explain.LoggedErrors;
 import dev.glomers.bench.explain.SilentNodes;
@@ -421,12 +422,16 @@ final class Findings {
         if (!schedule.hasScenario()) {
             all.addAll(messageWarnings.in(scene()));
         }
-        add(all, Warning.Kind.NOTE, workload.checker().warnings());
+        all.addAll(CheckerWarnings.of(workload.checker(), plan.consistencyModels()));
         add(all, Warning.Kind.NOTE, workload.client().get().warnings());
         add(all, Warning.Kind.NOTE, schedule.warnings());
         add(all, Warning.Kind.DEFERRED_PAIRS, schedule.deferredPairs());
         if (!schedule.isScripted()) {
             add(all, Warning.Kind.IDLE_NODES, evidence.warnings());
+        } else {
+            // A scenario claims only its own ops. In any other test, missing final reads are a gap in the evidence.
+            CheckerWarnings.onFinalReads(history, workload.checker())
+                    .ifPresent(gap -> all.add(new Warning(Warning.Kind.NOTE, gap.text())));
         }
         all.addAll(HistoryWarnings.of(history));
         add(

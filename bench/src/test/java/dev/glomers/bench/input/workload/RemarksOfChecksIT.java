@@ -18,8 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The warnings about a user's workload fit its check, and the check knows the initial value. */
 class RemarksOfChecksIT {
-    private static final Path STORE =
-            Path.of("src/test/resources/verdicts/invalid-but-allowed/store.py").toAbsolutePath();
     private static final String REGISTERS = """
             workload:
               keys: 1
@@ -35,14 +33,6 @@ class RemarksOfChecksIT {
     private BenchRun test(String workload, String flags) throws IOException {
         Files.writeString(directory.resolve("test.yaml"), workload);
         return BenchRun.of(directory, "test -w test.yaml --time-limit 1 --rate 30 --seed 1 " + flags);
-    }
-
-    @Test
-    void aReadThatTheCheckRejectsIsNotCalledAllowed() throws IOException {
-        BenchRun run = test(REGISTERS.formatted("register"), "--node-count 3 --bin " + STORE);
-        assertEquals(1, run.exitCode(), run::toString);
-        assertTrue(run.text("history.txt").matches("(?s).*:ok\t:write.*:invoke\t:read.*:ok\t:read\t\\[0 nil].*"));
-        assertFalse(run.console().contains("found nothing like this"), run::toString);
     }
 
     @Test

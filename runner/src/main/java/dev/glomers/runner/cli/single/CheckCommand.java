@@ -168,7 +168,7 @@ public final class CheckCommand extends ArchiveCommand {
         ShownText shown = new ShownText();
         report.explanations().forEach(text -> screen.paragraph(shown.add(text)));
         screen.anomalies(verdict.anomalies(), shown);
-        report.warnings().forEach(screen::warning);
+        report.otherWarnings().forEach(screen::warning);
         if (verdict.validity() != Validity.VALID && out == null) {
             terminal().println();
             terminal().text("--out DIR draws the ops and the anomalies. --format edn prints the checker's results.");

@@ -272,12 +272,15 @@ public record StoreImport(String experiment, List<Cell> cells, List<String> left
         }
     }
 
-    /** Writes the history and the results of a whole test, of which only the log was left. */
+    /**
+     * Writes the history and the results of a whole test, of which only the log was left. Whoever reads the store finds the
+     * warnings again.
+     */
     private static void addFiles(Path store, CheckReport report) throws IOException {
         StoredHistory ops = StoredHistory.read(store, store);
         ops = ops.forWorkload(ops.guessedWorkload().orElse(""));
         HistoryFile.writeEdn(ops.history(), store.resolve("history.edn"));
-        Files.writeString(store.resolve("results.edn"), report.toEdn());
+        Files.writeString(store.resolve("results.edn"), report.ofCheckers().explain() + "\n");
     }
 
     /** Copies the store, unpacked, and results.edn beside it. Returns a warning if some files can't be read. */
