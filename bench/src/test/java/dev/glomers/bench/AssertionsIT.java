@@ -29,7 +29,7 @@ class AssertionsIT {
         }
         return BenchRun.of(
                 directory,
-                "test -w echo --node-count 1 --time-limit 2 --rate 10 --seed 7 --clock " + clock + " --bin " + NODE
+                "test --strict -w echo --node-count 1 --time-limit 2 --rate 10 --seed 7 --clock " + clock + " --bin " + NODE
                         + " -- " + argument);
     }
 
@@ -63,7 +63,7 @@ class AssertionsIT {
         needs(Need.VIRTUAL_TIME);
         return BenchRun.of(
                 directory,
-                "test -w echo --node-count 1 --time-limit 4 --seed 7 --clock virtual --bin "
+                "test --strict -w echo --node-count 1 --time-limit 4 --seed 7 --clock virtual --bin "
                         + NODE.resolveSibling("with-sdk.py") + more);
     }
 

@@ -8,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.bench.cli.screen.ExitCodes;
 import dev.glomers.bench.cli.screen.TestScreen;
 import dev.glomers.bench.input.SavedTests;
+import dev.glomers.bench.jepsen.StoredRun;
+import dev.glomers.bench.jepsen.TestContext;
+import dev.glomers.bench.session.Status;
 import dev.glomers.bench.session.output.StoreDetail;
 import dev.glomers.checkers.ReferenceCase;
 import dev.glomers.checkers.edn.Edn;
@@ -23,6 +26,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -90,8 +94,8 @@ class BenchIT {
     }
 
     @Test
-    void aTestWhoseFaultHitNoNodeIsNoPass() {
-        String test = "test -w echo --program echo --time-limit 20 --nemesis partition --node-count ";
+    void aStrictTestWhoseFaultHitNoNodeIsNoPass() {
+        String test = "test --strict -w echo --program echo --time-limit 20 --nemesis partition --node-count ";
         BenchRun alone = bench(test + 1);
         List<String> lines = alone.console().lines().toList();
         assertEquals(2, alone.exitCode(), alone::toString);
@@ -102,9 +106,38 @@ class BenchIT {
     }
 
     @Test
+    void anUntestedFaultIsOnlyARemarkAsOnMaelstromAndTheStoreKeepsThatVerdict() throws IOException {
+        BenchRun run = bench("test -w echo --program echo --time-limit 20 --nemesis partition --node-count 1");
+
+        assertEquals(0, run.exitCode(), run::toString);
+        assertTrue(run.console().contains("Warning: The fault partition needs more than one node."), run::toString);
+        assertEquals(Status.VALID, storedStatus(run));
+
+        // Earlier releases wrote no such mark, and their test was unknown.
+        Files.writeString(run.file("results.edn"), run.text("results.edn").replace(":like-maelstrom true", ""));
+        assertEquals(Status.UNKNOWN, storedStatus(run));
+    }
+
+    private static Status storedStatus(BenchRun run) throws IOException {
+        return new StoredRun(Optional.of(run.file("")), run.file("console.txt"), TestContext.NONE)
+                .checked()
+                .result()
+                .status();
+    }
+
+    @Test
+    void aTestThatWasSavedBeforeTheStrictDefaultStillNeedsItsEvidence() {
+        BenchRun run =
+                bench("test -w echo --program echo --time-limit 20 --nemesis partition --node-count 1 --fault-model 6");
+
+        assertEquals(2, run.exitCode(), run::toString);
+    }
+
+    @Test
     void aFreshSeedLetsEachFaultHitANode() {
         for (int i = 0; i < 10; i++) {
-            BenchRun run = bench("test -w echo --program echo --time-limit 20 --nemesis partition --node-count 2");
+            BenchRun run =
+                    bench("test --strict -w echo --program echo --time-limit 20 --nemesis partition --node-count 2");
             assertEquals(0, run.exitCode(), run::toString);
         }
     }

@@ -197,7 +197,7 @@ class DiskFaultsIT {
         BenchRun run = BenchRun.of(
                 directory,
                 "test -w g-set --program g-set --node-count 3 --time-limit 5 --nemesis-interval 0.5 --seed 1 --nemesis "
-                        + fault);
+                        + fault + " --strict");
 
         assertTrue(run.text("history.edn").contains(":not-supported"), run::toString);
         assertEquals(2, run.exitCode(), run::toString);

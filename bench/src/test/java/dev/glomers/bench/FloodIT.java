@@ -67,8 +67,8 @@ class FloodIT {
 
     @ParameterizedTest
     @CsvSource({
-        "text, 2, 'Warning: Node n0 was muted: it printed \"'",
-        "endless-line, 2, Warning: Node n0 was muted: it printed 16 MiB without a line break",
+        "text, 0, 'Warning: Node n0 was muted: it printed \"'",
+        "endless-line, 0, Warning: Node n0 was muted: it printed 16 MiB without a line break",
         "messages, 255, 'Node n0 crashed with exit status 137. The simulator stopped it, because more than 64 MiB of messages waited'",
         "stderr, 0, Everything looks good",
         "endless-log-line, 0, Everything looks good"

@@ -194,7 +194,7 @@ class LikeMaelstromIT {
     @Test
     void aKillBeforeAnyWorkGivesNoVerdictAndAWarningWithTheFix() {
         BenchRun run = run("test -w unique-ids --node-count 1 --rate 10 --time-limit 20 --nemesis kill"
-                + " --nemesis-warmup 0 --seed 2" + node("ids.py"));
+                + " --nemesis-warmup 0 --seed 2 --strict" + node("ids.py"));
 
         assertEquals(2, run.exitCode(), run::toString);
         assertTrue(run.warnings().stream().anyMatch(text -> text.contains("nemesis-warmup")), run::toString);

@@ -101,7 +101,7 @@ class NodeAnswersIT {
                 directory,
                 "echo",
                 "bad-line",
-                "--rate 100 --time-limit 2 --nodes " + String.join(",", reasons.keySet()) + ","
+                "--strict --rate 100 --time-limit 2 --nodes " + String.join(",", reasons.keySet()) + ","
                         + String.join(",", fine));
         assertEquals(2, run.exitCode(), run::toString);
         assertEquals("true", run.result("valid?"));

@@ -162,7 +162,7 @@ class ProcessNodesIT {
                     directory,
                     "echo",
                     "giant-line",
-                    "--node-count 1 --rate 5 --time-limit " + 2 * times + " -- " + where);
+                    "--strict --node-count 1 --rate 5 --time-limit " + 2 * times + " -- " + where);
             assertEquals(where.equals("stdout") ? 2 : 0, run.exitCode(), run::toString);
             assertEquals(
                     where.equals("stdout"),

@@ -283,7 +283,12 @@ class RacesIT {
     @Test
     void aReportOfARaceDetectorFailsTheTestWithBothStacks() throws IOException {
         Path node = Path.of("src/test/resources/nodes/reports-race.sh").toAbsolutePath();
-        BenchRun run = BenchRun.of(directory, "test -w echo --node-count 1 --time-limit 1 --seed 1 --bin " + node);
+        String test = "test -w echo --node-count 1 --time-limit 1 --seed 1 --bin " + node;
+        BenchRun asMaelstrom = BenchRun.of(directory, test);
+        assertEquals(Bench.VALID, asMaelstrom.exitCode(), asMaelstrom::toString);
+        assertTrue(asMaelstrom.warnings().toString().contains("main.count (echo.go:13)"), asMaelstrom::toString);
+
+        BenchRun run = BenchRun.of(directory, test + " --strict");
 
         assertEquals(Bench.INVALID, run.exitCode(), run::toString);
         String report = run.result("data-races", "reports");

@@ -124,7 +124,7 @@ class ServersIT {
         writeShop();
         String options =
                 "test -w %s --node-count 1 --rate 5 --time-limit 5 --seed 1 --nemesis kill --nemesis-interval 0.1"
-                        + " --nemesis-warmup 0 --bin /bin/sh -- -c";
+                        + " --nemesis-warmup 0 --strict --bin /bin/sh -- -c";
         List<String> arguments =
                 new ArrayList<>(List.of(options.formatted(workload).split(" ", -1)));
         arguments.add("sleep 2; exec " + Path.of("src/test/resources/nodes").toAbsolutePath() + "/" + node);

@@ -32,6 +32,11 @@ public final class Checks {
         return all(history -> new StatsChecker().check(history, availability), workload, availability);
     }
 
+    /** The same with Maelstrom's {@code :stats}, for which no fault excuses a function that never succeeded. */
+    public static Checker ofMaelstrom(Checker workload, Availability availability) {
+        return all(history -> new StatsChecker().checkWithoutExcuse(history), workload, availability);
+    }
+
     /**
      * The same for a test of a few chosen ops. Correct nodes may refuse all ops of a function there, so {@code :stats}
      * is only invalid if no op at all was ok.

@@ -50,31 +50,14 @@ public record StatsChecker(boolean isOfScenario) implements Checker {
      * remedy.
      */
     Verdict check(History history, Availability required) {
-        Map<OpType, Long> all = new EnumMap<>(OpType.class);
-        Map<String, Map<OpType, Long>> byFunction = new TreeMap<>();
-        history.clientOps().filter(op -> op.type() != OpType.INVOKE).forEach(op -> {
-            all.merge(op.type(), 1L, Long::sum);
-            byFunction.computeIfAbsent(op.f(), f -> new EnumMap<>(OpType.class)).merge(op.type(), 1L, Long::sum);
-        });
-        Set<String> missing = new TreeSet<>();
-        Map<Keyword, Object> functions = new LinkedHashMap<>();
-        for (Map.Entry<String, Map<OpType, Long>> each : byFunction.entrySet()) {
-            boolean wasOk = each.getValue().containsKey(OpType.OK);
-            if (!(wasOk || isOfScenario && all.containsKey(OpType.OK) || LocalOps.NEVER_OK.contains(each.getKey()))) {
-                missing.add(each.getKey());
-            }
-            functions.put(
-                    Keyword.of(each.getKey()),
-                    Verdict.of(wasOk, results(each.getValue())).toEdn());
+        Verdict counted = checkWithoutExcuse(history);
+        if (counted.validity() == Validity.VALID) {
+            return counted;
         }
-        Map<Keyword, @Nullable Object> results = results(all);
-        results.put(Keyword.of("by-f"), functions);
-        List<Anomaly> anomalies = missing.stream().map(f -> anomaly(f, history)).toList();
-        if (missing.isEmpty() || !Collections.disjoint(missing, FaultFreePeriods.functions(history))) {
-            return Verdict.of(missing.isEmpty(), results).withAnomalies(anomalies);
-        }
-        if (new AvailabilityChecker(required).check(history).validity() == Validity.INVALID) {
-            return Verdict.of(false, results).withAnomalies(anomalies);
+        Set<String> missing = neverSucceeded(history);
+        if (!Collections.disjoint(missing, FaultFreePeriods.functions(history))
+                || new AvailabilityChecker(required).check(history).validity() == Validity.INVALID) {
+            return counted;
         }
         String cause =
                 "No " + String.join(" or ", missing) + " succeeded. Each one overlapped with a fault or with the "
@@ -83,8 +66,40 @@ public record StatsChecker(boolean isOfScenario) implements Checker {
         String fix = required instanceof Availability.Any
                 ? "test without faults, and if that passes, with a longer nemesis-interval and time-limit"
                 : "";
+        Map<Keyword, @Nullable Object> results = new LinkedHashMap<>(counted.results());
         results.putAll(Explained.entries(Sentences.withHint(cause, fix)));
         return new Verdict(Validity.UNKNOWN, results);
+    }
+
+    /** Jepsen's verdict, which does not look at faults. */
+    Verdict checkWithoutExcuse(History history) {
+        Map<OpType, Long> all = new EnumMap<>(OpType.class);
+        Map<String, Map<OpType, Long>> byFunction = new TreeMap<>();
+        history.clientOps().filter(op -> op.type() != OpType.INVOKE).forEach(op -> {
+            all.merge(op.type(), 1L, Long::sum);
+            byFunction.computeIfAbsent(op.f(), f -> new EnumMap<>(OpType.class)).merge(op.type(), 1L, Long::sum);
+        });
+        Map<Keyword, Object> functions = new LinkedHashMap<>();
+        byFunction.forEach((f, counts) -> functions.put(
+                Keyword.of(f),
+                Verdict.of(counts.containsKey(OpType.OK), results(counts)).toEdn()));
+        Map<Keyword, @Nullable Object> results = results(all);
+        results.put(Keyword.of("by-f"), functions);
+        List<Anomaly> anomalies =
+                neverSucceeded(history).stream().map(f -> anomaly(f, history)).toList();
+        return Verdict.of(anomalies.isEmpty(), results).withAnomalies(anomalies);
+    }
+
+    /** The functions that have completed, and lack a success that they need. */
+    private Set<String> neverSucceeded(History history) {
+        Set<String> missing = new TreeSet<>();
+        Set<String> succeeded = new TreeSet<>();
+        history.clientOps()
+                .filter(op -> op.type() != OpType.INVOKE)
+                .forEach(op -> (op.type() == OpType.OK ? succeeded : missing).add(op.f()));
+        missing.removeIf(
+                f -> succeeded.contains(f) || LocalOps.NEVER_OK.contains(f) || (isOfScenario && !succeeded.isEmpty()));
+        return missing;
     }
 
     /** The anomaly of a history in which no operation of this function succeeded. */

@@ -159,8 +159,8 @@ public final class Bench {
         meanings.put(Integer.toString(INVALID), "The test or the history is invalid.");
         meanings.put(
                 Integer.toString(UNKNOWN),
-                "There is no verdict: the checkers could not decide, the test is inconclusive, or a fault"
-                        + " never affected a node.");
+                "There is no verdict: the checkers could not decide. With --strict, or for servers and your own"
+                        + " workloads, also if the test is inconclusive or a fault never affected a node.");
         meanings.put(
                 Integer.toString(BAD_ARGUMENTS), "The command line is wrong, or the file to check is not a history.");
         meanings.put(Integer.toString(CRASHED), "A node or the simulator crashed, or the workload could not be run.");

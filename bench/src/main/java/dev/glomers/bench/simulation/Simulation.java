@@ -463,7 +463,7 @@ public final class Simulation {
         return strict(true);
     }
 
-    /** Turns the strict checks on or off. Without them, the checkers give Maelstrom's verdict. */
+    /** Turns the strict checks on or off. Without them, a workload of Maelstrom gets Maelstrom's verdict. */
     public Simulation strict(boolean isOn) {
         return set("strict", TestOption.STRICT, isOn);
     }

@@ -45,14 +45,20 @@ public final class Checkers {
 
     /** The same for callers that decide themselves whether a history is complete. */
     public static Checker ofWholeTest(String workload, CheckOptions options) {
-        return Checks.all(workloadPart(workload, options), options.availability());
+        return all(workloadPart(workload, options), options);
     }
 
     /** The same for ops with values of the form {@code [key value]}: judges each key by itself. */
     public static Checker ofKeys(String workload, CheckOptions options) {
         Checker keys = CheckDefinition.forKeys(
                 workloadPart(workload, options), history -> history.clientOps().anyMatch(op -> op.isOk("read")));
-        return Checks.all(keys, options.availability());
+        return all(keys, options);
+    }
+
+    private static Checker all(Checker workload, CheckOptions options) {
+        return options.strict()
+                ? Checks.all(workload, options.availability())
+                : Checks.ofMaelstrom(workload, options.availability());
     }
 
     /**

@@ -28,15 +28,17 @@ public record Recheck(Path store, Verdict verdict) {
      * Empty if the store does not have the test's options.
      *
      * @param known the store's history, if the caller has read it
+     * @param isStrict false turns the strict checks off. A store of the simulator can also say so itself
      */
-    public static Optional<Recheck> of(Path store, Optional<History> known) throws IOException {
+    public static Optional<Recheck> of(Path store, Optional<History> known, boolean isStrict) throws IOException {
         StoredHistory stored =
                 known.isPresent() ? StoredHistory.of(store, known.get()) : StoredHistory.read(store, Path.of(""));
         Optional<Cutoff> cutoff = stored.asked()
                 .flatMap(options -> StoredCutoff.of(StoredHistory.fileOf(store), stored.history(), options.workload()));
         Optional<Verdict> verdict = cutoff.isPresent()
-                ? verdict(stored.closed(), true).map(asIfWhole -> cutoff.get().limit(asIfWhole, stored.history()))
-                : verdict(stored, true);
+                ? verdict(stored.closed(), isStrict)
+                        .map(asIfWhole -> cutoff.get().limit(asIfWhole, stored.history()))
+                : verdict(stored, isStrict);
         return verdict.map(found -> new Recheck(store, found));
     }
 

@@ -125,13 +125,18 @@ public final class StoredRun {
 
     /** The result of a test whose harness was stopped, or whose results are unusable. */
     public TestResult unchecked() {
-        return TestResult.unchecked(scene, warnings(EdnMap.of(null), TestEvidence.NONE));
+        return unchecked(warnings(EdnMap.of(null), TestEvidence.NONE));
+    }
+
+    private TestResult unchecked(List<Warning> warnings) {
+        TestResult test = TestResult.unchecked(scene, warnings);
+        return context.rigor() == TestContext.Rigor.MAELSTROM ? test.withoutStrictChecks() : test;
     }
 
     /** The result of a test that ended without a verdict. It has an {@link TestResult#earlyEnd} if a node is the cause. */
     public TestResult endedEarly() {
         // What a test did not get to is no news if it ended early, so there are no warnings about its history.
-        TestResult test = TestResult.unchecked(scene, analysis.warnings(TestEvidence.NONE));
+        TestResult test = unchecked(analysis.warnings(TestEvidence.NONE));
         Optional<Warning> cause = test.warnings().stream()
                 .filter(warning -> warning.kind() != Warning.Kind.REAL_CLOCK)
                 .filter(warning -> warning.kind().canExplainFailure())
@@ -194,20 +199,21 @@ public final class StoredRun {
                 analysis.nodesWithBadLines());
         TestEvidence evidence = isJudgedStrictly(results) ? stored.withStoppedNodes(scene.orElseThrow()) : stored;
         List<Warning> warnings = warnings(results, evidence);
+        boolean hasMaelstromsVerdict = hasMaelstromsVerdict(results);
         List<Explanation> observed = new ArrayList<>();
         warnings.stream()
-                .filter(warning -> warning.kind() == Warning.Kind.HANG)
+                .filter(warning -> warning.kind() == Warning.Kind.HANG && !hasMaelstromsVerdict)
                 .forEach(hang -> observed.add(explanation(Explanation.Kind.HANG, hang)));
 
         Map<?, ?> checked = results.entries();
         if (StoredEvidence.haveCheckersPassed(results)) {
-            evidence.explanation().ifPresent(observed::add);
-            if (!evidence.lacksRecovery()) {
-                for (TestedFaults.Missed fault : missedFaults(results, directory)) {
-                    if (!fault.isOnlyNoted()) {
-                        observed.add(Explanation.ofMissedFault(fault.name(), fault.text()));
-                    }
-                }
+            List<Explanation> untested = untestedFaults(results, directory, evidence);
+            if (hasMaelstromsVerdict) {
+                evidence.remarks().forEach(remark -> addIfNew(warnings, remark.kind(), remark.text()));
+                untested.forEach(fault -> addIfNew(warnings, Warning.Kind.UNTESTED_FAULT, fault.text()));
+            } else {
+                evidence.explanation().ifPresent(observed::add);
+                observed.addAll(untested);
             }
         } else if (!results.valid().orElse(false)) {
             Optional<String> missingTool = MissingTools.describe(results);
@@ -230,13 +236,31 @@ public final class StoredRun {
                 Optional.of(StoredResults.verdict(ServiceRequests.addTo(checked, directory), ops)),
                 observed,
                 warnings,
-                evidence,
+                // The gaps of a test that fails anyway only help to name its failure.
+                hasMaelstromsVerdict && results.valid().orElse(true) ? evidence.withoutGaps() : evidence,
                 TestMetrics.NONE.withCosts(
                         isValid && context.hasLimits() ? StoredSpacetime.costsOfStore(directory) : List.of()),
                 AssertionCoverage.NONE,
                 isValid ? StoredBasis.read(directory, history) : Optional.empty(),
                 false,
                 isOfBench(results) ? results.map("bench").has("strict") : context.isStrict());
+    }
+
+    /** Whether only what Maelstrom looks at decides the test. */
+    private boolean hasMaelstromsVerdict(EdnMap results) {
+        return isOfBench(results)
+                ? results.map("bench").has("like-maelstrom")
+                : context.rigor() == TestContext.Rigor.MAELSTROM;
+    }
+
+    private List<Explanation> untestedFaults(EdnMap results, Path directory, TestEvidence evidence) {
+        if (evidence.lacksRecovery()) {
+            return List.of();
+        }
+        return missedFaults(results, directory).stream()
+                .filter(fault -> !fault.isOnlyNoted())
+                .map(fault -> Explanation.ofMissedFault(fault.name(), fault.text()))
+                .toList();
     }
 
     private List<TestedFaults.Missed> missedFaults(EdnMap results, Path directory) {

@@ -16,7 +16,7 @@ import java.util.function.Function;
  * @param conditions the load of the machine during the test, if it was measured
  * @param missedFaults finds the requested faults that were not tested
  * @param hasLimits whether the cell has limits, so that it matters what the test spent its messages and time on
- * @param isStrict whether the strict checks also judge the history of a test that Maelstrom ran
+ * @param rigor applies to a test that Maelstrom ran. A store of the simulator says itself how it was judged
  */
 public record TestContext(
         Optional<Path> executable,
@@ -24,14 +24,28 @@ public record TestContext(
         Optional<MachineLoad> conditions,
         Function<FaultEffects, List<TestedFaults.Missed>> missedFaults,
         boolean hasLimits,
-        boolean isStrict) {
+        Rigor rigor) {
+    /** What a pass needs beside the approval of Maelstrom's checkers. */
+    public enum Rigor {
+        /** Nothing. */
+        MAELSTROM,
+        /** No gap in the evidence, no hang and no untested fault, as in the releases before the strict default. */
+        EVIDENCE,
+        /** The evidence, the strict checks, and no warning with a consequence. */
+        STRICT
+    }
+
     /** For reading a store again, which then keeps the verdict that it has. */
     public static final TestContext NONE =
-            new TestContext(Optional.empty(), false, Optional.empty(), effects -> List.of(), false, false);
+            new TestContext(Optional.empty(), false, Optional.empty(), effects -> List.of(), false, Rigor.EVIDENCE);
 
     /** For the first verdict on a test that ran elsewhere. */
     public static final TestContext IMPORTED =
-            new TestContext(Optional.empty(), false, Optional.empty(), effects -> List.of(), false, true);
+            new TestContext(Optional.empty(), false, Optional.empty(), effects -> List.of(), false, Rigor.STRICT);
+
+    boolean isStrict() {
+        return rigor == Rigor.STRICT;
+    }
 
     /** Why the machine was busy: {@code other programs used 2.3 of 4 cores}; empty if it was not. */
     Optional<String> disturbance() {

@@ -1,5 +1,6 @@
 package dev.glomers.bench.result;
 
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.checkers.Checks;
 import dev.glomers.checkers.Validity;
@@ -89,6 +90,21 @@ public record TestEvidence(List<EvidenceGap> gaps, List<String> muted, boolean a
         return new TestEvidence(Stream.concat(others, Stream.of(gap)).toList(), muted, areServers, warnings);
     }
 
+    /** For a test that gets Maelstrom's verdict, which asks for no evidence. */
+    public TestEvidence withoutGaps() {
+        return new TestEvidence(List.of(), muted, areServers, warnings);
+    }
+
+    /** The gaps as remarks. Muted nodes have their own warning. */
+    public List<Warning> remarks() {
+        return gaps.stream()
+                .filter(gap -> gap.kind() != EvidenceGap.Kind.MUTED_NODES)
+                .map(gap -> new Warning(
+                        warnings.contains(gap.sentence()) ? Warning.Kind.IDLE_NODES : Warning.Kind.NOTE,
+                        gap.sentence()))
+                .toList();
+    }
+
     /** Whether a node or the system stayed down. The fault that caused that must not be called untested. */
     public boolean lacksRecovery() {
         return gaps.stream().anyMatch(gap -> gap.kind() == EvidenceGap.Kind.NO_RECOVERY);
@@ -109,7 +125,7 @@ public record TestEvidence(List<EvidenceGap> gaps, List<String> muted, boolean a
 
     /**
      * Adds this to the results. A valid test becomes unknown if nodes were absent, or if it has any gap and tests
-     * servers or a user's workload. Other tests keep the verdict that Maelstrom would give.
+     * servers or a user's workload. In other tests, a gap changes only the status.
      */
     public Verdict addTo(Verdict verdict, boolean isWorkloadOfMaelstrom) {
         Map<Keyword, @Nullable Object> results = new LinkedHashMap<>(verdict.results());

@@ -47,7 +47,7 @@ import java.util.stream.Stream;
  * @param basis what a valid verdict rests on; empty for a test without a store
  * @param isReplayable whether the seed should reproduce the test, and a second run cannot repeat an effect on a
  *     program outside the test
- * @param isStrict false if the user has asked for Maelstrom's own verdict
+ * @param isStrict whether the test has the strict checks, without which few warnings have a consequence
  */
 public record TestResult(
         Optional<Scene> scene,
@@ -91,7 +91,7 @@ public record TestResult(
                 AssertionCoverage.NONE,
                 Optional.empty(),
                 false,
-                false);
+                true);
     }
 
     public Status status() {
@@ -383,6 +383,11 @@ public record TestResult(
     /** The same result, as if the harness had observed nothing beside the verdict. */
     public TestResult withoutObserved() {
         return copy(this, set(TestResult::observed).to(List.of()));
+    }
+
+    /** The same result, of a test for which the user has turned the strict checks off. */
+    public TestResult withoutStrictChecks() {
+        return copy(this, set(TestResult::isStrict).to(false));
     }
 
     /** The same result after its pictures were drawn, which can add to the verdict. */

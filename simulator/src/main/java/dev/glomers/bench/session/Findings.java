@@ -204,19 +204,28 @@ final class Findings {
         List<Explanation> ofVerdict = new ArrayList<>();
         InterruptedWork.of(verdict, history, recentLogs).ifPresent(ofVerdict::add);
         recovery.explanation().ifPresent(ofVerdict::add);
-        verdict =
-                new ResultsMap(plan, history, metrics(), all.stream().distinct().toList()).addTo(verdict);
-        verdict = nodes.addReportsTo(verdict);
+        boolean hasMaelstromsVerdict = hasMaelstromsVerdict();
+        if (hasMaelstromsVerdict) {
+            all.addAll(takeRemarks(verdict.validity()));
+        }
+        verdict = new ResultsMap(
+                        plan, history, metrics(), all.stream().distinct().toList(), hasMaelstromsVerdict)
+                .addTo(verdict);
+        if (!hasMaelstromsVerdict) {
+            verdict = nodes.addReportsTo(verdict);
+        }
         Optional<Sentences> mismatch = workload.client().get().mismatch();
         if (mismatch.isPresent() && restsOnFailedRequests(verdict)) {
             // The workload may be wrong about the response, so nothing shows that the system is.
             return endedEarly(new NodeFailure(new Warning(Warning.Kind.CRASH, "", mismatch.get()), ""));
         }
         observed.addAll(ofVerdict);
-        observed.addAll(nodes.exceptions().explanations());
+        if (!hasMaelstromsVerdict) {
+            observed.addAll(nodes.exceptions().explanations());
+        }
         if (verdict.validity() == Validity.VALID) {
             evidence.explanation().ifPresent(observed::add);
-            if (!schedule.hasScenario()) {
+            if (!schedule.hasScenario() && !hasMaelstromsVerdict) {
                 missedFaults().stream()
                         .filter(fault -> !fault.isOnlyNoted())
                         .forEach(fault -> observed.add(Explanation.ofMissedFault(fault.name(), fault.text())));
@@ -233,6 +242,33 @@ final class Findings {
             }
         }
         return result(Optional.of(evidence.addTo(verdict, plan.workload().isOfMaelstrom())), all, true);
+    }
+
+    /** Whether only what Maelstrom looks at decides the test. It has no verdict for servers and for users' workloads. */
+    private boolean hasMaelstromsVerdict() {
+        return !plan.strict()
+                && !plan.faultModel().precedesStrictDefault()
+                && plan.workload().isOfMaelstrom()
+                && !plan.hasServers()
+                && !evidence.areServers();
+    }
+
+    /** Takes the consequences from what Maelstrom does not see: hangs, gaps in the evidence, and the nodes' own reports. */
+    private List<Warning> takeRemarks(Validity ofCheckers) {
+        List<Warning> remarks = new ArrayList<>();
+        observed.forEach(hang -> remarks.add(new Warning(Warning.Kind.HANG, hang.node(), hang.text())));
+        observed.clear();
+        if (ofCheckers == Validity.VALID) {
+            remarks.addAll(evidence.remarks());
+        }
+        // The gaps of a test that fails anyway only help to name its failure.
+        if (ofCheckers != Validity.INVALID) {
+            evidence = evidence.withoutGaps();
+        }
+        for (Anomaly report : nodes.addReportsTo(Verdict.of(Validity.VALID)).anomalies()) {
+            remarks.add(new Warning(Warning.Kind.NOTE, report.explanation()));
+        }
+        return remarks;
     }
 
     /** A client program chooses its nodes itself, and pairs have their own check. A long stall is a fault outside the history. */
@@ -484,6 +520,10 @@ final class Findings {
         }
         if (schedule.isScripted()) {
             return Checks.ofScenario(workload.checker().ofScenario(), plan.availability());
+        }
+        // A hunt's own faults must not make a correct node fail.
+        if (hasMaelstromsVerdict() && plan.faults().timing().isScheduled()) {
+            return Checks.ofMaelstrom(workload.checker(), plan.availability());
         }
         return plan.workload().isOfMaelstrom()
                 ? Checks.all(workload.checker(), plan.availability())

@@ -18,8 +18,13 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Adds to the checkers' verdict what results.edn has beside it: Maelstrom's keys, and the measurements of the bench. */
-record ResultsMap(TestPlan plan, History history, TestMetrics metrics, List<Warning> warnings) {
+/**
+ * Adds to the checkers' verdict what results.edn has beside it: Maelstrom's keys, and the measurements of the bench.
+ *
+ * @param hasMaelstromsVerdict whether only what Maelstrom looks at decides the test
+ */
+record ResultsMap(
+        TestPlan plan, History history, TestMetrics metrics, List<Warning> warnings, boolean hasMaelstromsVerdict) {
     private static final double MILLIS_PER_SECOND = 1000;
 
     Verdict addTo(Verdict judged) {
@@ -80,6 +85,10 @@ record ResultsMap(TestPlan plan, History history, TestMetrics metrics, List<Warn
         if (plan.strict()) {
             // Readers of the store must draw the same consequences from its warnings.
             bench.put(Keyword.of("strict"), true);
+        }
+        if (hasMaelstromsVerdict) {
+            // Earlier releases asked for evidence without the strict checks too, and their stores keep that verdict.
+            bench.put(Keyword.of("like-maelstrom"), true);
         }
         if (plan.killsNeedWork()) {
             // Readers of the store must count its kills by the same rule, which earlier releases did not have.

@@ -10,6 +10,8 @@ public record FaultModel(int version) {
     /** Today's rules. */
     public static final FaultModel LATEST = new FaultModel(7);
 
+    private static final int FIRST_WITH_STRICT_DEFAULT = 7;
+
     /** The value of the option {@code fault-model}. */
     public String label() {
         return Integer.toString(version);
@@ -17,6 +19,11 @@ public record FaultModel(int version) {
 
     public boolean isEarlier() {
         return version < LATEST.version;
+    }
+
+    /** Whether the strict checks were off by default, so that a test without them had not asked for Maelstrom's verdict. */
+    public boolean precedesStrictDefault() {
+        return version < FIRST_WITH_STRICT_DEFAULT;
     }
 
     /** Empty unless the label is a version up to the latest. */

@@ -116,14 +116,15 @@ public record WatchedTest(HarnessOutcome outcome, Optional<MachineLoad> conditio
     }
 
     private StoreReader reader(Cell cell, Attempt attempt) {
+        boolean isStrict = Boolean.parseBoolean(
+                cell.options().getOrDefault(TestOption.STRICT.label(), TestOption.STRICT.defaultValue()));
         TestContext context = new TestContext(
                 cell.node() instanceof NodeSpec.Command command ? command.file() : Optional.empty(),
                 cell.node() instanceof NodeSpec.Program,
                 conditions,
                 effects -> CellTask.missedFaults(cell, effects),
                 cell.expectations().stream().anyMatch(Expectation.Figure.class::isInstance),
-                Boolean.parseBoolean(
-                        cell.options().getOrDefault(TestOption.STRICT.label(), TestOption.STRICT.defaultValue())));
+                isStrict ? TestContext.Rigor.STRICT : TestContext.Rigor.MAELSTROM);
         return new StoreReader(outcome.store(), attempt.console(), context);
     }
 

@@ -44,7 +44,8 @@ public final class SecondOpinion {
         try {
             ours = MemoryErrors.orElse(
                     () -> {
-                        Optional<Recheck> recheck = Recheck.of(directory.get(), Optional.empty());
+                        Optional<Recheck> recheck = Recheck.of(
+                                directory.get(), Optional.empty(), result.test().isStrict());
                         String said = recheck.isPresent()
                                 ? describe(recheck.get())
                                 : "none, since jepsen.log does not say what the workload was.";
@@ -76,7 +77,8 @@ public final class SecondOpinion {
         }
         try {
             return MemoryErrors.orElse(
-                    () -> compared(result, Recheck.of(store, history)),
+                    () -> compared(
+                            result, Recheck.of(store, history, result.test().isStrict())),
                     notJudged(result, "the history does not fit into memory"));
         } catch (IOException | RuntimeException e) {
             return notJudged(result, JUDGE + " failed with " + e);
@@ -88,7 +90,8 @@ public final class SecondOpinion {
             return notJudged(result, "no jepsen.log or test.jepsen says what the workload was");
         }
         Validity theirs = result.test().verdict().orElseThrow().validity();
-        return ours.get().verdict().validity() == theirs
+        // The history alone does not show that muted nodes have left the test without grounds.
+        return ours.get().verdict().validity() == theirs || !result.test().hasGrounds()
                 ? result
                 : result.with(new Warning(
                         Kind.OTHER_VERDICT,

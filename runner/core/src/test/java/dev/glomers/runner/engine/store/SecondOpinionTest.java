@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.jepsen.TestContext;
 import dev.glomers.bench.support.Version;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.results.CellResult;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +66,26 @@ final class SecondOpinionTest {
                         + JUDGE + "): valid.",
                 findings.explanation());
         assertTrue(Files.readString(folder.resolve("second-opinion.edn")).startsWith("{:valid? true"));
+    }
+
+    @Test
+    void itHasTheStrictChecksOnlyIfTheTestHas() throws IOException {
+        Files.writeString(folder.resolve("history.edn"), """
+            {:type :invoke, :f :write, :value [0 1], :process 0, :time 1, :index 0}
+            {:type :ok, :f :write, :value [0 1], :process 0, :time 2, :index 1}
+            {:type :invoke, :f :read, :value [0 nil], :process 0, :time 3, :index 2}
+            {:type :ok, :f :read, :value [0 nil], :process 0, :time 4, :index 3}
+            """);
+        String strict = beside("lin-kv", "").explanation();
+
+        TestContext context = new TestContext(
+                Optional.empty(), false, Optional.empty(), effects -> List.of(), false, TestContext.Rigor.MAELSTROM);
+        CellResult result =
+                new StoreReader(Optional.of(folder), folder.resolve("console.txt"), context).outOfMemory("it ran out");
+        String lenient = SecondOpinion.beside(result, Optional.of(folder)).explanation();
+
+        assertTrue(strict.contains("(" + JUDGE + "): invalid."), strict);
+        assertTrue(lenient.contains("(" + JUDGE + "): valid."), lenient);
     }
 
     @Test
