@@ -94,6 +94,7 @@ public record FailureKind(String part, Map<AnomalyKind, Set<String>> anomalies, 
                         .and(observed);
             case UNKNOWN ->
                 result.first(Explanation.Kind.MISSING_EVIDENCE)
+                        .filter(gap -> !result.hasExcusedGap())
                         .map(gap -> missed(gap.key()))
                         .orElse(NONE);
             case HUNG -> new FailureKind("hang", Map.of(), observed);

@@ -116,7 +116,8 @@ public final class IdleNodes {
                 && sentNanos - activity.startupNanos() <= outage.toNanos();
     }
 
-    private static boolean isDuring(FaultInterval fault, Operation request) {
+    /** Whether the request overlapped with the fault, or with the time that nodes have to recover from it. */
+    static boolean isDuring(FaultInterval fault, Operation request) {
         return request.last().timeNanos() >= fault.startNanos()
                 && request.invocation().timeNanos() - Workloads.RECOVERY_NANOS <= fault.stopNanos(Long.MAX_VALUE);
     }

@@ -69,7 +69,13 @@ public record TestResult(
                 .distinct()
                 .toList();
         if (verdict.isPresent()) {
-            observed = Consequences.addTo(observed, warnings, verdict.get().validity(), isStrict);
+            if (isStrict) {
+                verdict = Optional.of(LateResponders.excuse(verdict.get(), evidence, scene));
+            }
+            Validity validity = verdict.get().validity();
+            observed = validity == Validity.VALID && LateResponders.explainGaps(evidence, scene)
+                    ? withViolations(observed, warnings, isStrict)
+                    : Consequences.addTo(observed, warnings, validity, isStrict);
         }
         observed = observed.stream()
                 .sorted(Comparator.comparing(Explanation::kind))
@@ -77,6 +83,18 @@ public record TestResult(
         if (observed.stream().anyMatch(each -> each.kind() == Kind.VIOLATION || each.kind() == Kind.DOUBT)) {
             basis = Optional.empty();
         }
+    }
+
+    /** A gap for which the nodes are not to blame leaves the test unknown, but it must not hide a violation. */
+    private static List<Explanation> withViolations(
+            List<Explanation> observed, List<Warning> warnings, boolean isStrict) {
+        List<Explanation> gaps = observed.stream()
+                .filter(each -> each.kind() == Kind.MISSING_EVIDENCE)
+                .toList();
+        List<Explanation> others = new ArrayList<>(observed);
+        others.removeAll(gaps);
+        return Stream.concat(gaps.stream(), Consequences.addTo(others, warnings, Validity.UNKNOWN, isStrict).stream())
+                .toList();
     }
 
     /** What is known of a test whose history was never checked. */
@@ -171,18 +189,25 @@ public record TestResult(
             return false;
         }
         return !hasGrounds()
+                || hasExcusedGap()
                 || (status() == Status.UNKNOWN
                         && !has(Kind.MISSING_EVIDENCE)
                         && verdict.filter(MissingEvidence::explains).isPresent());
     }
 
     /**
-     * Whether the test is unknown because its nodes did not serve: they stayed dead, were muted, or never worked. Any other
-     * unknown test has had bad luck, or was too hard for its checkers.
+     * Whether the test is unknown because its nodes did not serve: they stayed dead, never worked, or were muted for a
+     * mistake of their own. Any other unknown test has had bad luck, or was too hard for its checkers.
      */
     public boolean areNodesToBlame() {
         return status() == Status.UNKNOWN
+                && !hasExcusedGap()
                 && (lastingGap().isPresent() || (has(Kind.MISSING_EVIDENCE) && hasGrounds()) || hasDeadNode());
+    }
+
+    /** Whether the test is unknown only because nodes were muted for responses that a fault had made late. */
+    boolean hasExcusedGap() {
+        return status() == Status.UNKNOWN && LateResponders.explainGaps(evidence, scene);
     }
 
     /** If all nodes stay dead, the only gap is that of the final reads, which a high latency can cause too. */
