@@ -572,9 +572,9 @@ class BenchIT {
         assertEquals(theirs.stream().sorted().toList(), found.stream().sorted().toList());
         // Advice on what to improve can follow.
         assertEquals(
-                "[:valid?, :version, :clock, :seed, :nemesis, :warnings]",
+                "[:valid?, :version, :clock, :seed, :nemesis, :like-maelstrom, :warnings]",
                 EdnPath.at(ours.results(), "bench") instanceof Map<?, ?> map
-                        ? map.keySet().stream().limit(6).toList().toString()
+                        ? map.keySet().stream().limit(7).toList().toString()
                         : "no map");
     }
 

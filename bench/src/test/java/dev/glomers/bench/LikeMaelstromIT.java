@@ -185,7 +185,7 @@ class LikeMaelstromIT {
         String test = "test -w unique-ids --node-count 3 --rate 10 --time-limit 20 --nemesis kill" + node("ids.py");
 
         List<Integer> exitCodes = IntStream.rangeClosed(1, 6)
-                .mapToObj(seed -> run(test + " --seed " + seed).exitCode())
+                .mapToObj(seed -> run(test + " --strict --seed " + seed).exitCode())
                 .toList();
 
         assertTrue(exitCodes.contains(1) && !exitCodes.contains(0), exitCodes::toString);

@@ -142,6 +142,51 @@ class StrictVerdictsIT {
         assertEnds(1, printed, "Nodes n1 and n2 gave no final read", STRICTER);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            simulator | blocks.py       | nemesis: partition | UNKNOWN | 4
+            local     | blocks.py       | nemesis: partition | UNKNOWN | 4
+            simulator | blocks.py, slow | strict: false      | VALID   | 0
+            local     | blocks.py, slow | strict: false      | VALID   | 0
+            """)
+    void mutedNodesDoNotFailAfterAFaultOrWithMaelstromsVerdict(
+            String engine, String node, String option, CellStatus status, int exitCode) throws IOException {
+        if (engine.equals("local")) {
+            needs(Need.MAELSTROM);
+        }
+        Path experiment = Files.writeString(folder.resolve("e.yaml"), """
+                question: Does it pass?
+                workload: g-counter
+                node: {command: [%s]}
+                seeds: [1]
+                options: {node-count: 3, time-limit: 20, rate: 10, %s}
+                """.formatted(NODES.resolve(node), option));
+
+        Printed printed = Printed.asTyped(List.of(
+                "run", experiment.toString(), "--engine=" + engine, "--no-shrink", "--results=" + folder.resolve("r")));
+
+        assertEnds(exitCode, printed, "muted", "Fix: answer within that time");
+        assertEquals(status, onlyCell().status());
+    }
+
+    /** Without a warm-up, the partition keeps every read from succeeding. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --nemesis partition                                | 4 | a fault delayed its responses
+            --nemesis partition --nemesis-warmup 2             | 4 | No final read succeeded
+            --nemesis partition --no-strict                    | 1 | never-succeeded
+            -- slow                                            | 1 | No final read succeeded
+            --nemesis partition --nemesis-warmup 10 -- slow    | 1 | No final read succeeded
+            --nemesis partition --nemesis-warmup 2 -- inflates | 1 | invalid
+            --nemesis partition --nemesis-warmup 2 -- init     | 1 | init
+            """)
+    void onlyAFaultExcusesALateResponseAndItExcusesNothingElse(String flags, int exitCode, String phrase) {
+        Printed printed =
+                test(NODES.resolve("blocks.py"), "g-counter --node-count 3 --rate 10 --time-limit 20 " + flags);
+
+        assertEnds(exitCode, printed, "muted", phrase);
+    }
+
     @Test
     void aPowerFailureThatCannotReachTheDataTestsNothing() throws IOException {
         Path node =
