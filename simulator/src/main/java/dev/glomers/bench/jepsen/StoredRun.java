@@ -326,6 +326,12 @@ public final class StoredRun {
     private List<Warning> warnings(EdnMap results, TestEvidence evidence) {
         List<Warning> warnings = new ArrayList<>(analysis.warnings(evidence));
         addIfNew(warnings, Warning.Kind.NOTE, historyProblem);
+        boolean isUnread =
+                history.isEmpty() && store.flatMap(StoreFile::history).isPresent();
+        if (isUnread && context.isStrict() && !isOfBench(results) && results.has("valid?")) {
+            warnings.add(new Warning(
+                    Warning.Kind.FEW_RESULTS, "The history is damaged or too large, so the strict checks did not run."));
+        }
         // Our bench has its warnings about the history in the results.
         if (!isOfBench(results) && history.isPresent()) {
             warnings.addAll(HistoryWarnings.of(history.get()));

@@ -1,5 +1,6 @@
 package dev.glomers.runner.engine.store;
 
+import dev.glomers.bench.jepsen.TestContext;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -99,6 +100,16 @@ final class HostileStoreIT {
                 List.of("history.edn can't be read, so some metrics are missing: history.edn:1:576: expected at most"
                         + " 512 levels of nesting, found more"),
                 CellWarning.texts(findings.warnings()));
+    }
+
+    @Test
+    void aPassIsUndecidedIfTheStrictChecksCannotReadItsHistory() throws IOException {
+        write("results.edn", "{:valid? true}");
+        write("history.edn", "{:index 0, :time");
+
+        StoreReader strict = new StoreReader(Optional.of(folder), folder.resolve("console.txt"), TestContext.IMPORTED);
+
+        assertEquals(CellStatus.UNKNOWN, strict.read(0).status());
     }
 
     @Test
