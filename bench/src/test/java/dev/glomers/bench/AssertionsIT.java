@@ -29,8 +29,8 @@ class AssertionsIT {
         }
         return BenchRun.of(
                 directory,
-                "test --strict -w echo --node-count 1 --time-limit 2 --rate 10 --seed 7 --clock " + clock + " --bin " + NODE
-                        + " -- " + argument);
+                "test --strict -w echo --node-count 1 --time-limit 2 --rate 10 --seed 7 --clock " + clock + " --bin "
+                        + NODE + " -- " + argument);
     }
 
     @ParameterizedTest

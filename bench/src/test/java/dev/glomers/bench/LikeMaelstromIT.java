@@ -80,8 +80,8 @@ class LikeMaelstromIT {
     /** The plain Maelstrom gave 20.2 to 21.6 in five tests. Clients that are never late bring it below 20. */
     @Test
     void gossipOnATimerMissesTheLimitOfChallenge3eAsOnThePlainMaelstrom() {
-        BenchRun run = run(
-                "test -w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100 --seed 1" + node("rounds.py"));
+        BenchRun run = run("test -w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100 --seed 1"
+                + node("rounds.py"));
 
         assertEquals(0, run.exitCode(), run::toString);
         assertEquals(20.9, Double.parseDouble(run.result("net", "servers", "msgs-per-op")), 0.7);

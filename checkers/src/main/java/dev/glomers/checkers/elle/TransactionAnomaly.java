@@ -1,9 +1,9 @@
 package dev.glomers.checkers.elle;
 
-import dev.glomers.checkers.OpText;
 import static dev.glomers.checkers.ResultMap.get;
 import static dev.glomers.checkers.ResultMap.text;
 
+import dev.glomers.checkers.OpText;
 import dev.glomers.checkers.ResultMap;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;

@@ -1,20 +1,20 @@
 package dev.glomers.checkers.warning;
 
 import dev.glomers.checkers.Checker;
-import java.util.Collection;
 import dev.glomers.checkers.CounterChecker;
+import dev.glomers.checkers.SetFullChecker;
+import dev.glomers.checkers.elle.ConsistencyModels;
 import dev.glomers.checkers.history.History;
-import dev.glomers.checkers.kafka.KafkaChecker;
-import java.util.List;
 import dev.glomers.checkers.history.LocalOps;
 import dev.glomers.checkers.history.Op;
+import dev.glomers.checkers.kafka.KafkaChecker;
+import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
+import dev.glomers.checkers.text.Warning.Kind;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import dev.glomers.checkers.text.Sentences;
-import dev.glomers.checkers.SetFullChecker;
-import dev.glomers.checkers.text.Warning;
-import dev.glomers.checkers.elle.ConsistencyModels;
-import dev.glomers.checkers.text.Warning.Kind;
 
 /** Warns that a checker's verdict says less than it seems to. {@link HistoryWarnings} has the warnings for any checker. */
 public final class CheckerWarnings {

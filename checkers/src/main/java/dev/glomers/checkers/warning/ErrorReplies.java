@@ -1,6 +1,5 @@
 package dev.glomers.checkers.warning;
 
-import java.util.function.Predicate;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
@@ -14,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,7 +84,8 @@ public final class ErrorReplies {
      * @param hasOwnCodes whether the workload can declare error codes of its own as definite
      */
     public static List<String> of(History history, boolean hasOwnCodes) {
-        Predicate<Reply> hasOwnCode = reply -> hasOwnCodes && reply.name.equals(UNKNOWN) && reply.op.type() == OpType.FAIL;
+        Predicate<Reply> hasOwnCode =
+                reply -> hasOwnCodes && reply.name.equals(UNKNOWN) && reply.op.type() == OpType.FAIL;
         return describeAll(history, reply -> !reply.lacksCode() && !hasOwnCode.test(reply));
     }
 

@@ -1,6 +1,5 @@
 package dev.glomers.checkers.warning;
 
-import java.util.stream.Stream;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.elle.StrictReads;
 import dev.glomers.checkers.history.ClientAssignment;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The warnings about a history that hold whichever checker judges it. {@link CheckerWarnings} has those that depend on

@@ -1,10 +1,10 @@
 package dev.glomers.runner.cli;
 
-import dev.glomers.bench.scenario.Event;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.scenario.Event;
 import dev.glomers.bench.scenario.FaultScript;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.archive.Archive;

@@ -69,7 +69,8 @@ final class StaleReadsIT {
 
     private Printed runThreeSeeds(String challenge, String way) {
         needs(Need.PYTHON, Need.VIRTUAL_TIME);
-        List<String> line = new ArrayList<>(List.of("run", "../experiments/gossip-glomers.yaml", "--only=" + challenge));
+        List<String> line =
+                new ArrayList<>(List.of("run", "../experiments/gossip-glomers.yaml", "--only=" + challenge));
         line.add("--node=" + NODE.resolveSibling("stored_values.py") + " " + way);
         line.addAll(List.of("--node-count=2", "--rate=14", "--time-limit=2", "--seed=1", "--repeats=3"));
         line.addAll(List.of("--no-shrink", "--results=" + results));

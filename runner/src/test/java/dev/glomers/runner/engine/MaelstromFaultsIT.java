@@ -1,7 +1,5 @@
 package dev.glomers.runner.engine;
 
-import dev.glomers.bench.sim.EngineRules;
-import java.util.Map;
 import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -10,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.nemesis.FaultEffect;
+import dev.glomers.bench.sim.EngineRules;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
@@ -20,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

@@ -1,8 +1,5 @@
 package dev.glomers.bench.check;
 
-import dev.glomers.checkers.warning.CheckerWarnings;
-import dev.glomers.checkers.elle.ConsistencyModels;
-import dev.glomers.checkers.text.Warning;
 import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.nemesis.FaultTraffic;
 import dev.glomers.bench.support.store.TestMap;
@@ -13,6 +10,7 @@ import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnException;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.edn.TextPosition;
+import dev.glomers.checkers.elle.ConsistencyModels;
 import dev.glomers.checkers.history.ClientAssignment;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.HistoryFile;
@@ -23,6 +21,8 @@ import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.checkers.kafka.MisrecordedValues;
 import dev.glomers.checkers.picture.FaultKind;
 import dev.glomers.checkers.picture.Scene;
+import dev.glomers.checkers.text.Warning;
+import dev.glomers.checkers.warning.CheckerWarnings;
 import dev.glomers.checkers.warning.UncheckedAnomalies;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -330,7 +330,8 @@ public final class StoredRun {
                 history.isEmpty() && store.flatMap(StoreFile::history).isPresent();
         if (isUnread && context.isStrict() && !isOfBench(results) && results.has("valid?")) {
             warnings.add(new Warning(
-                    Warning.Kind.FEW_RESULTS, "The history is damaged or too large, so the strict checks did not run."));
+                    Warning.Kind.FEW_RESULTS,
+                    "The history is damaged or too large, so the strict checks did not run."));
         }
         // Our bench has its warnings about the history in the results.
         if (!isOfBench(results) && history.isPresent()) {

@@ -1,6 +1,5 @@
 package dev.glomers.bench.offline;
 
-import dev.glomers.checkers.warning.CheckerWarnings;
 import dev.glomers.bench.check.CheckOptions;
 import dev.glomers.bench.check.CheckSettings;
 import dev.glomers.bench.check.CheckTrait;
@@ -20,6 +19,7 @@ import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.text.Warning;
 import dev.glomers.checkers.text.Warning.Kind;
+import dev.glomers.checkers.warning.CheckerWarnings;
 import dev.glomers.checkers.warning.ErrorReplies;
 import dev.glomers.checkers.warning.HistoryWarnings;
 import dev.glomers.checkers.warning.UncheckedAnomalies;

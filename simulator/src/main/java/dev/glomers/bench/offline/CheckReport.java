@@ -1,10 +1,10 @@
 package dev.glomers.bench.offline;
 
-import dev.glomers.checkers.text.Warning;
 import dev.glomers.bench.check.Cutoff;
 import dev.glomers.bench.support.EdnJson;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.edn.EdnLimits;
+import dev.glomers.checkers.text.Warning;
 import dev.glomers.wire.Json;
 import java.util.List;
 import java.util.Optional;

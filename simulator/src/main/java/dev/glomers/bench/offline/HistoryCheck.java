@@ -1,19 +1,16 @@
 package dev.glomers.bench.offline;
 
-import dev.glomers.checkers.AnomalyKind;
-import dev.glomers.bench.result.Consequences;
-import dev.glomers.bench.explain.Explanation;
-import java.util.LinkedHashMap;
-import org.jspecify.annotations.Nullable;
-import dev.glomers.checkers.text.Warning;
 import dev.glomers.bench.check.Cutoff;
 import dev.glomers.bench.check.EvidenceFiles;
 import dev.glomers.bench.check.StoredHistory;
 import dev.glomers.bench.check.StoredSpacetime;
+import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.explain.UnknownVerdict;
 import dev.glomers.bench.input.lookup.WorkloadLoader;
 import dev.glomers.bench.jepsen.StoredCutoff;
 import dev.glomers.bench.jepsen.TestFacts;
+import dev.glomers.bench.result.Consequences;
+import dev.glomers.checkers.AnomalyKind;
 import dev.glomers.checkers.BackgroundPart;
 import dev.glomers.checkers.Checks;
 import dev.glomers.checkers.Validity;
@@ -25,6 +22,7 @@ import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.checkers.picture.Scene;
+import dev.glomers.checkers.text.Warning;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,12 +30,14 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.zip.ZipException;
+import org.jspecify.annotations.Nullable;
 
 /** Reads a history from a file or a store, checks it, and explains the verdict. */
 public final class HistoryCheck {

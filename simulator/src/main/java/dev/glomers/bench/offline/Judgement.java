@@ -1,7 +1,5 @@
 package dev.glomers.bench.offline;
 
-import dev.glomers.checkers.CounterChecker;
-import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.check.CheckerOption;
 import dev.glomers.bench.check.Checkers;
 import dev.glomers.bench.check.GuessMismatches;
@@ -9,7 +7,9 @@ import dev.glomers.bench.check.InitialValueSearch;
 import dev.glomers.bench.check.InitialValues;
 import dev.glomers.bench.check.LibraryChecker;
 import dev.glomers.bench.check.StoredHistory;
+import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.support.ShellWords;
+import dev.glomers.checkers.CounterChecker;
 import dev.glomers.checkers.CrashSafeChecker;
 import dev.glomers.checkers.IndependentChecker;
 import dev.glomers.checkers.Validity;

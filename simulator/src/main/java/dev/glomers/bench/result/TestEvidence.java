@@ -1,6 +1,5 @@
 package dev.glomers.bench.result;
 
-import dev.glomers.checkers.text.Warning;
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.checkers.Checks;
 import dev.glomers.checkers.Validity;
@@ -9,6 +8,7 @@ import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.picture.Scene;
 import dev.glomers.checkers.text.Plural;
+import dev.glomers.checkers.text.Warning;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -95,7 +95,8 @@ public record FaultScript(List<Event> events) {
     /** The kinds of faults that the script begins. */
     public List<Fault> kinds() {
         return Arrays.stream(Fault.values())
-                .filter(kind -> events.stream().anyMatch(event -> event.isFault() && event.f().equals(kind.begins())))
+                .filter(kind -> events.stream()
+                        .anyMatch(event -> event.isFault() && event.f().equals(kind.begins())))
                 .toList();
     }
 

@@ -1,6 +1,5 @@
 package dev.glomers.bench.session;
 
-import dev.glomers.checkers.warning.CheckerWarnings;
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.explain.LoggedErrors;
 import dev.glomers.bench.explain.SilentNodes;
@@ -44,6 +43,7 @@ import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.Scene;
 import dev.glomers.checkers.text.Sentences;
 import dev.glomers.checkers.text.Warning;
+import dev.glomers.checkers.warning.CheckerWarnings;
 import dev.glomers.checkers.warning.ErrorReplies;
 import dev.glomers.checkers.warning.HistoryWarnings;
 import dev.glomers.checkers.warning.UncheckedAnomalies;

@@ -37,7 +37,13 @@ final class LateStartTest {
                         journal,
                         panic,
                         "up",
-                        new TestContext(Optional.empty(), isOurs, load, effects -> List.of(), false, TestContext.Rigor.EVIDENCE))
+                        new TestContext(
+                                Optional.empty(),
+                                isOurs,
+                                load,
+                                effects -> List.of(),
+                                false,
+                                TestContext.Rigor.EVIDENCE))
                 .explain();
         return why.kind() + ": " + why.text();
     }

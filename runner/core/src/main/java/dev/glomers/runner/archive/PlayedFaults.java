@@ -1,11 +1,11 @@
 package dev.glomers.runner.archive;
 
-import java.util.regex.Pattern;
 import dev.glomers.bench.plan.TestOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** What the archive records of a run that has played the faults of another one. None of it is in the stores. */
 public final class PlayedFaults {

@@ -154,7 +154,9 @@ public record RunTable(
         SortedMap<String, Integer> indexes = new TreeMap<>();
         for (int index = 0; index < columns.size(); index++) {
             String column = columns.get(index);
-            boolean isOurs = column.equals(CellTable.OUTCOME) ? FormerTables.hasOutcomes(columns) : CellTable.OURS.contains(column);
+            boolean isOurs = column.equals(CellTable.OUTCOME)
+                    ? FormerTables.hasOutcomes(columns)
+                    : CellTable.OURS.contains(column);
             if (!isOurs) {
                 indexes.put(column.startsWith("param:") ? column.substring("param:".length()) : column, index);
             }

@@ -1,6 +1,5 @@
 package dev.glomers.runner.experiment;
 
-import dev.glomers.bench.workload.Workloads;
 import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 
@@ -9,13 +8,14 @@ import dev.glomers.bench.jepsen.TestContext;
 import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.scenario.FaultScript;
+import dev.glomers.bench.workload.Workloads;
+import dev.glomers.checkers.history.History;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.PlayedFaults;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.TrimmedCell;
 import dev.glomers.runner.support.UserError;
-import dev.glomers.checkers.history.History;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package dev.glomers.runner.report;
 
-import dev.glomers.runner.archive.PlayedFaults;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
@@ -9,6 +8,7 @@ import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.runner.archive.HarnessKind;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.PackedCells;
+import dev.glomers.runner.archive.PlayedFaults;
 import dev.glomers.runner.archive.TrimmedCell;
 import dev.glomers.runner.report.analysis.Parameter;
 import dev.glomers.runner.report.analysis.Variation;

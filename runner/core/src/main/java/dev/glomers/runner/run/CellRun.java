@@ -80,8 +80,8 @@ record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
                 .flatMap(it -> it.offerIfSettled(tries, tries.best().test(), CellReplay.NONE));
         RaceSearch.Result searched = new RaceSearch(context, tries.best().test()).runIfWanted(account::used);
         // The search has already repeated a test by which it decides the cell.
-        boolean isDecidedBySearch =
-                searched.test().result().status() != tries.best().test().result().status();
+        boolean isDecidedBySearch = searched.test().result().status()
+                != tries.best().test().result().status();
         CellReplay replay = isDecidedBySearch && !context.options().runsTwice()
                 ? CellReplay.NONE
                 : replayUnlessStopped(searched.test());

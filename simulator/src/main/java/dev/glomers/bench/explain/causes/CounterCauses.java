@@ -1,6 +1,5 @@
 package dev.glomers.bench.explain.causes;
 
-import java.util.stream.LongStream;
 import dev.glomers.bench.picture.MessageJournal;
 import dev.glomers.bench.picture.MessageJournal.Message;
 import dev.glomers.checkers.Lazy;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import tools.jackson.databind.JsonNode;
 
 /** Explains a wrong read of a counter by how the nodes' sums develop, unless a service or a rule of merging explains it. */
@@ -56,9 +56,8 @@ final class CounterCauses {
 
     /** Whether no choice among the additions reaches the value of this read, so that no missing one can explain it. */
     private static boolean isImpossible(TestTraffic traffic, AnsweredRequest read) {
-        long minSum = deltas(traffic, read.answeredNanos())
-                .filter(delta -> delta < 0)
-                .sum();
+        long minSum =
+                deltas(traffic, read.answeredNanos()).filter(delta -> delta < 0).sum();
         return value(read) < minSum || value(read) > maxSum(traffic, read.answeredNanos());
     }
 

@@ -1,9 +1,9 @@
 package dev.glomers.bench.explain.causes;
 
-import dev.glomers.checkers.SetChecker;
 import dev.glomers.bench.picture.MessageJournal;
 import dev.glomers.checkers.Anomaly;
 import dev.glomers.checkers.AnomalyKind;
+import dev.glomers.checkers.SetChecker;
 import dev.glomers.checkers.elle.ElleKinds;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;

@@ -226,7 +226,8 @@ public final class Generators {
 
         @Override
         public Generator update(Context context, Op op) {
-            return updated(this, generator, context, op, after -> new Stagger(seed, spreadNanos, isLate, dueNanos, after));
+            return updated(
+                    this, generator, context, op, after -> new Stagger(seed, spreadNanos, isLate, dueNanos, after));
         }
     }
 

@@ -1,9 +1,9 @@
 package dev.glomers.runner.engine.store;
 
-import dev.glomers.bench.jepsen.TestContext;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.jepsen.TestContext;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.results.CellResult;

@@ -162,7 +162,13 @@ final class StoreReaderTest {
         CellResult findings = new StoreReader(
                         Optional.of(store),
                         store.resolve("console.txt"),
-                        new TestContext(Optional.of(node), false, Optional.empty(), effects -> List.of(), false, TestContext.Rigor.EVIDENCE))
+                        new TestContext(
+                                Optional.of(node),
+                                false,
+                                Optional.empty(),
+                                effects -> List.of(),
+                                false,
+                                TestContext.Rigor.EVIDENCE))
                 .read(255);
 
         assertTrue(

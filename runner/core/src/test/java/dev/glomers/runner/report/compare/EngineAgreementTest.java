@@ -1,12 +1,12 @@
 package dev.glomers.runner.report.compare;
 
-import dev.glomers.runner.archive.PlayedFaults;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.PlayedFaults;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.archive.SampleRuns;
