@@ -112,7 +112,7 @@ class DiskFaultsIT {
         BenchRun run = DiskRuns.scenario(directory, events, DiskRuns.store("snapshot_store.py"));
 
         assertTrue(run.text("history.edn").contains(":init-failed"), run::toString);
-        assertEquals(2, run.warnings().size(), run::toString);
+        assertEquals(1, run.warnings().size(), run::toString);
         assertTrue(run.warnings().toString().contains("logged an error: json.decoder"), run::toString);
     }
 

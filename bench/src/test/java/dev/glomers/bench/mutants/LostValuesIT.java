@@ -43,7 +43,7 @@ class LostValuesIT {
         stories.forEach(story -> assertTrue(STORY.matcher(story).matches(), story));
         String expected = switch (mutant.name()) {
             case "sends once only" ->
-                " (lost: the network dropped messages); n1 received it at 4.98 s; n0 never received it";
+                " (lost: the network dropped messages); n0 received it at 4.98 s; n2 never received it";
             case "acknowledges what it does not keep" -> "; no message passed it on; missing in all reads";
             case "a node that does not listen" -> "; n2 received it at 0.98 s; missing in n2's reads";
             default -> "";

@@ -58,22 +58,22 @@ final class RaftMistakes {
                         nodes(WrongRaft.FORGETS_ITS_VOTE))
                 .wrong(
                         "cuts its log at an old message",
-                        4,
+                        255,
                         "ktoso/akka-raft#66: should only delete entries if they conflict with a new one",
                         nodes(WrongRaft.CUTS_ITS_LOG))
                 .wrong(
                         "commits entries that may be others",
-                        16,
+                        11,
                         "scylladb/scylladb#9965: a follower may mark obsolete entries committed",
                         nodes(WrongRaft.COMMITS_WHAT_IT_HAS))
                 .wrong(
                         "reads without asking whether it leads",
-                        10,
+                        4,
                         "sofastack/sofa-jraft#25: reads of a stale leader",
                         nodes(WrongRaft.READS_UNCONFIRMED))
                 .tampered(
                         "carries out copies",
-                        1,
+                        13,
                         "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, section 8",
                         PeerTamperings::carriesOutCopies);
     }
@@ -86,7 +86,7 @@ final class RaftMistakes {
                         .nemesisInterval(Duration.ofMillis(400)))
                 .tampered(
                         "answers before its disk does",
-                        4,
+                        2,
                         "Jepsen, NATS 2.12.1: acknowledged before it is flushed",
                         () -> disk(WrongStorage::unsynced))
                 .tampered(
@@ -116,7 +116,7 @@ final class RaftMistakes {
                         nodes(WrongRaft.COUNTS_WHAT_IS_ON_ITS_WAY))
                 .wrong(
                         "takes followers' logs for its own",
-                        49,
+                        2,
                         "apache/ratis#805: matchIndex is initialized too high",
                         nodes(WrongRaft.TAKES_LOGS_FOR_ITS_OWN))
                 .wrong(

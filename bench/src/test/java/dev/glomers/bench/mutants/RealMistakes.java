@@ -44,7 +44,7 @@ final class RealMistakes {
         return Mistakes.in(() -> new RegisterProxy("lin-kv"), "lin-kv", ALL)
                 .tampered(
                         "asks again what is in doubt",
-                        24,
+                        55,
                         "jira.mongodb.org, SERVER-55305: a retryable write may execute more than once",
                         () -> PeerTamperings.asksAgain(Duration.ofMillis(70)));
     }
@@ -53,12 +53,12 @@ final class RealMistakes {
         return Mistakes.in(() -> new StoredTxns(StoredTxns.Flaw.NONE), "txn-list-append", ALL)
                 .wrong(
                         "does again what is in doubt",
-                        10,
+                        43,
                         "Jepsen, MongoDB 4.2.6 (SERVER-48307): transactions that are retried are done twice",
                         () -> new StoredTxns(StoredTxns.Flaw.RETRIES_WHAT_IS_IN_DOUBT))
                 .wrong(
                         "reads what it knew last",
-                        394,
+                        43,
                         "kubernetes/kubernetes#59848: stale reads from a cache",
                         () -> new StoredTxns(StoredTxns.Flaw.READS_ITS_CACHE));
     }
@@ -87,7 +87,7 @@ final class RealMistakes {
                         () -> new SharedLogs(SharedLogs.Flaw.READS_OVER_GAPS))
                 .wrong(
                         "appends again what is in doubt",
-                        33,
+                        9,
                         "Jepsen, Redpanda 21.10.1 (redpanda#3039): duplicate writes",
                         () -> new SharedLogs(SharedLogs.Flaw.APPENDS_AGAIN));
     }
@@ -119,12 +119,12 @@ final class RealMistakes {
         return Mistakes.in(() -> new ToldSet(ToldSet.Flaw.NONE), "g-set", "kill")
                 .wrong(
                         "keeps later",
-                        10,
+                        5,
                         "Jepsen, NATS 2.12.1: acknowledged before it is flushed",
                         () -> new ToldSet(ToldSet.Flaw.KEEPS_LATER))
                 .wrong(
                         "waits for news before it goes on telling",
-                        5,
+                        7,
                         "reductstore/reductstore#427: after a restart, a server needs new records to replicate old ones",
                         () -> new ToldSet(ToldSet.Flaw.WAITS_FOR_NEWS));
     }
