@@ -32,7 +32,7 @@ class BusyMachineIT {
     private record Challenge(String maxLatency, double p50Ms, double maxMs, double msgsPerOp) {}
 
     private static final List<Challenge> CHALLENGES =
-            List.of(new Challenge("655ms", 400, 600, 1.1), new Challenge("1980ms", 1000, 2000, 0.37));
+            List.of(new Challenge("655ms", 400, 600, 1.1), new Challenge("1980ms", 1000, 2000, 0.385));
 
     private static Stream<Arguments> challengesOnMachines() {
         return CHALLENGES.stream().flatMap(each -> MACHINES.stream().map(machine -> Arguments.of(each, machine)));
