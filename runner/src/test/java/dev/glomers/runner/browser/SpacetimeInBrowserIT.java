@@ -116,7 +116,7 @@ final class SpacetimeInBrowserIT {
         browser.open(address, 1280);
         browser.await("the checker's words", () -> !browser.texts(".found p").isEmpty());
         assertTrue(
-                browser.texts(".found p").get(0).startsWith("lost-update: "),
+                browser.texts(".found p").get(0).startsWith("G-single-item-realtime: "),
                 () -> browser.texts(".found p").toString());
         assertTrue(browser.the(".found nav").getText().contains("1 of "), "the first op");
         browser.the("body").sendKeys("n");
