@@ -1,5 +1,5 @@
 @import dev.glomers.runner.report.ArchiveReport
-@param ArchiveReport.Section section
+@param ArchiveReport.Histories section
 <h3>When did it change?</h3>
 <div class="steps long" tabindex="0" role="region" aria-label="changes of ${section.name()}">
 @for(var chart : section.histories())

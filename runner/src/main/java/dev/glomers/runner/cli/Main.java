@@ -8,12 +8,10 @@ import dev.glomers.bench.process.program.ShellSecrets;
 import dev.glomers.bench.support.RunScope;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.bench.support.Version;
-import dev.glomers.bench.support.WorkingDirectory;
 import dev.glomers.runner.cli.common.CommandErrors;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.GlomersCommand;
 import dev.glomers.runner.cli.common.ProcessArguments;
-import dev.glomers.runner.cli.common.RecordedCommand;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.selection.ExperimentArgument;
 import dev.glomers.runner.cli.single.MaelstromLine;
@@ -47,7 +45,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
                 """,
         mixinStandardHelpOptions = true,
         versionProvider = Main.VersionProvider.class)
-public final class Main extends GlomersCommand implements RecordedCommand.Program {
+public final class Main extends GlomersCommand {
     public static void main(String[] arguments) {
         ProcessArguments.set(List.of(arguments));
         String level = System.getenv("GLOMERS_LOG");
@@ -63,11 +61,6 @@ public final class Main extends GlomersCommand implements RecordedCommand.Progra
         System.exit(exitCode);
     }
 
-    @Override
-    public int execute(List<String> arguments, PrintWriter out, PrintWriter err) {
-        return run(arguments, out, err);
-    }
-
     static int run(List<String> arguments, PrintWriter out, PrintWriter err) {
         FileNames.warnIfMisread(arguments, System.err);
         Consumer<String> warnings = warning -> err.print(HelpText.wrap("warning: ", Terminal.printable(warning)));
@@ -81,7 +74,6 @@ public final class Main extends GlomersCommand implements RecordedCommand.Progra
         CommandLine commandLine = commandLine(out, err, Overview.askedFor(line));
         List<String> ours = MaelstromLine.translate(line, commandLine, warnings);
         err.flush();
-        commandLine.setOverwrittenOptionsAllowed(ours.stream().anyMatch(word -> word.startsWith(RecordedCommand.RUN)));
         return RunScope.call(() -> {
             ShellSecrets.noteCommandLine(ours);
             return commandLine.execute(ours.toArray(String[]::new));
@@ -102,7 +94,7 @@ public final class Main extends GlomersCommand implements RecordedCommand.Progra
             }
         }
         commandLine.setOut(out).setErr(err);
-        commandLine.registerConverter(Path.class, text -> WorkingDirectory.resolve(Path.of(ShellWords.withHome(text))));
+        commandLine.registerConverter(Path.class, text -> Path.of(ShellWords.withHome(text)));
         commandLine.getCommandSpec().usageMessage().exitCodeList(ExitCode.meanings());
         Collection<CommandLine> subcommands = commandLine.getSubcommands().values();
         subcommands.forEach(each -> each.getCommandSpec().mixinStandardHelpOptions(true));

@@ -159,7 +159,7 @@ final class MergeCommandIT {
         run("harness", "--shard=2/2");
         edit("harness", "\"harness\" : \"bench ", "\"harness\" : \"bench of old ");
         run("jar", "--shard=2/2");
-        edit("jar", "\"Glomers itself\" : \"#", "\"Glomers itself\" : \"#feed");
+        edit("jar", "\"glomers-jar-sha256\" : \"", "\"glomers-jar-sha256\" : \"feed");
 
         assertRefused("seed: there 0, here 7", merge("shard-1", "seeded"));
         assertRefused("shards: there 2, here 3", merge("shard-1", "divided"));
@@ -170,7 +170,7 @@ final class MergeCommandIT {
     }
 
     private void edit(String archive, String from, String to) throws IOException {
-        Path file = only(archive).resolve("identity.json");
+        Path file = only(archive).resolve("run.json");
         String text = Files.readString(file);
         assertTrue(text.contains(from), text);
         Files.writeString(file, text.replace(from, to));

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellStatus;
-import dev.glomers.runner.archive.Identity;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunManifest.Resumption;
@@ -16,8 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -86,19 +83,43 @@ final class ResumeOptionIT {
     }
 
     @Test
-    void whereNobodyCanBeAskedItStartsAnewAndSaysHowToGoOn() throws IOException {
+    void theSameCommandResumesAnInterruptedRunAndNoFinishedOne() throws IOException {
         run();
         Path first = newest();
         tear(first, "rate=2");
 
-        Printed hinted = run();
+        Printed again = run();
 
-        assertEquals(
-                first + " is unfinished: 1 of 3 tests are left; --resume resumes it",
-                hinted.err().strip());
-        assertEquals(2, archive().runs().size());
-        // One was finished since: nobody misses the other.
+        assertTrue(again.out().contains("Resuming " + first + ": 2 of 3 tests are finished"), again::toString);
+        assertEquals(List.of(first), archive().runs());
         assertEquals("", run().err());
+        assertEquals(2, archive().runs().size());
+    }
+
+    @Test
+    void anotherLabelOrFailFastStartsAnew() throws IOException {
+        run();
+        tear(newest(), "rate=2");
+        run("--label=other");
+        tear(newest(), "rate=2");
+        run("--label=other", "--fail-fast");
+
+        assertEquals(3, archive().runs().size());
+    }
+
+    @Test
+    void aRunWithoutItsListOfTestsOpensButCannotGoOn() throws IOException {
+        run();
+        Path first = newest();
+        Files.delete(first.resolve("store/resolved-tests.json"));
+        Files.delete(first.resolve("tests.json"));
+
+        Printed named = Printed.by("run", "--resume", first.toString(), "--repeats=2");
+
+        assertEquals(2, named.exitCode());
+        assertTrue(named.err().contains("it has no list of its tests"), named.err());
+        assertEquals(2, run("--resume=" + first).exitCode());
+        assertEquals(0, Printed.by("show", first.toString()).exitCode());
     }
 
     @Test
@@ -192,15 +213,13 @@ final class ResumeOptionIT {
         run();
         Path first = newest();
         tear(first, "rate=2");
-        Identity recorded = Identity.in(first).orElseThrow();
-        SortedMap<String, String> settings = new TreeMap<>(recorded.settings());
-        settings.put("Glomers itself", "0123");
-        Identity.ofSettings(settings).writeIn(first, Archive.manifest(first));
+        Path manifest = first.resolve("run.json");
+        Files.writeString(manifest, Files.readString(manifest).replace("\"glomers-jar-sha256\" : \"", "\"glomers-jar-sha256\" : \"0123"));
 
         Printed said = run("--resume=" + first);
 
         assertEquals(2, said.exitCode());
-        assertTrue(said.err().contains("Glomers itself: there 0123"), said.err());
+        assertTrue(said.err().contains("Glomers itself has changed"), said.err());
     }
 
     @Test

@@ -23,12 +23,14 @@ public record Archive(Path folder) {
     static final String MANIFEST = "run.json";
     static final String TABLE = "cells.csv";
     static final String CELLS = "cells";
-    static final String CELL = "cell.json";
+    public static final String CELL = "cell.json";
     static final String DETAIL = "detail.json";
     static final String STORE = "store";
 
     /** Workflows upload no raw files, which they recognize by the name of this directory. */
     static final String RAW_EXPERIMENT = STORE + "/experiment.txt";
+
+    static final String RESOLVED_TESTS = STORE + "/resolved-tests.json";
 
     /** The directory of a cell's files while it runs. */
     static final String WORK = ".work";
@@ -321,5 +323,15 @@ public record Archive(Path folder) {
     /** The text of a run's experiment with the settings of its nodes. Empty if it has none, or if its raw files are gone. */
     public static Optional<String> rawExperiment(Path run) {
         return IfReadable.get(() -> Files.readString(run.resolve(RAW_EXPERIMENT)));
+    }
+
+    /** The JSON from which a run can be continued. Empty if it is from a version up to 1.8, or if its raw files are gone. */
+    public static Optional<String> resolvedTests(Path run) {
+        return IfReadable.get(() -> Files.readString(run.resolve(RESOLVED_TESTS)));
+    }
+
+    /** The archive that has this run. */
+    public static Archive around(Path run) {
+        return open(run.resolve("../..").normalize());
     }
 }

@@ -1,5 +1,6 @@
 package dev.glomers.runner.archive;
 
+import dev.glomers.runner.archive.compat.FormerRecords;
 import dev.glomers.bench.support.PrivatePaths;
 import dev.glomers.bench.support.json.JsonTexts;
 import dev.glomers.checkers.text.Secrets;
@@ -80,7 +81,8 @@ final class ArchiveJson {
             CellDetail.class, (json, results) -> Schema1.migrateDetail(json),
             HuntManifest.class, (json, results) -> Schema1.migrateHunt(json),
             HuntFailure.class, (json, results) -> Schema1.migrateFind(json),
-            InjectionFile.Row.class, (json, results) -> Schema1.migrateInjections(json));
+            InjectionFile.Row.class, (json, results) -> Schema1.migrateInjections(json),
+            TestRecord.class, (json, results) -> FormerRecords.migrate(json, tree(TestRecord.EMPTY)));
 
     private ArchiveJson() {}
 

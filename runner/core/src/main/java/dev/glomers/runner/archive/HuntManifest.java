@@ -79,7 +79,7 @@ public record HuntManifest(
         return copy(this, set(HuntManifest::scope).to(newScope));
     }
 
-    /** What keeps this hunt from being resumed as another one, besides the differences of {@link RunIdentity}. */
+    /** What keeps this hunt from being resumed as another one, besides the changes of its {@link TestList}. */
     public List<String> differences(HuntManifest here) {
         List<String> differences = new ArrayList<>();
         RunManifest.compare("the hunt's method (--hunt)", method, here.method, differences);

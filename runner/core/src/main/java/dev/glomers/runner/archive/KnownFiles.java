@@ -8,10 +8,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 
 /**
- * The directory {@code .known} of an archive, which says what need not run again. It has a file for each question, with a line
+ * The directory {@code .known} of an archive, which says what need not run again. It has a file for each key of a {@link TestRecord}, with a line
  * for each answer. It may be deleted or damaged at any time, so no error in it is ever reported.
  */
 public record KnownFiles(Archive archive) {
@@ -24,18 +23,32 @@ public record KnownFiles(Archive archive) {
     private static final int MAX_ANSWERS_FOR_SAME_INPUTS = 2;
 
     /**
-     * @param inputs the state of each path on which the answer depends
+     * @param inputs all on which the answer depends
      * @param value a record as JSON
      */
-    public record Answer(SortedMap<String, String> inputs, String value) {
-        /** Masks secrets, as the other files of the archive do. */
-        public static Answer of(SortedMap<String, String> inputs, Record value) {
-            return new Answer(inputs, ArchiveJson.withSchema(value).toString());
+    public record Answer(TestRecord inputs, String value) {
+        public static Answer of(TestRecord inputs, Record value) {
+            return new Answer(inputs, textOf(value));
         }
 
         public <T extends Record> Optional<T> as(Class<T> type) {
-            return ArchiveJson.readLine(value, type);
+            return read(value, type);
         }
+    }
+
+    /** A record as JSON. This masks secrets, as the other files of the archive do. */
+    public static String textOf(Record value) {
+        return ArchiveJson.withSchema(value).toString();
+    }
+
+    /** The opposite of {@link #textOf}. Empty if the text is damaged. */
+    public static <T extends Record> Optional<T> read(String text, Class<T> type) {
+        return ArchiveJson.readLine(text, type);
+    }
+
+    /** Whether this directory is an archive in which tests have run. */
+    public static boolean areIn(Path directory) {
+        return Files.isDirectory(directory.resolve(DIRECTORY));
     }
 
     Path directory() {
@@ -58,17 +71,17 @@ public record KnownFiles(Archive archive) {
     }
 
     /** The newest comes first. */
-    public List<Answer> answers(String question) {
-        return IfReadable.get(() -> Files.readAllLines(directory().resolve(question))).orElse(List.of()).stream()
+    public List<Answer> answers(String key) {
+        return IfReadable.get(() -> Files.readAllLines(directory().resolve(key))).orElse(List.of()).stream()
                 .flatMap(line -> ArchiveJson.readLine(line, Answer.class).stream())
                 .filter(answer -> answer.inputs() != null && answer.value() != null)
                 .toList();
     }
 
     /** If two processes add an answer at once, one may be lost. */
-    public void add(String question, Answer newest) {
+    public void add(String key, Answer newest) {
         List<Answer> kept = new ArrayList<>(List.of(newest));
-        for (Answer earlier : answers(question)) {
+        for (Answer earlier : answers(key)) {
             long alike = kept.stream()
                     .filter(answer -> answer.inputs().equals(earlier.inputs()))
                     .count();
@@ -78,14 +91,30 @@ public record KnownFiles(Archive archive) {
         }
         try {
             AtomicFile.write(
-                    directory().resolve(question),
+                    directory().resolve(key),
                     String.join("", kept.stream().map(ArchiveJson::line).toList()));
         } catch (ArchiveException e) {
             // The test runs again next time.
         }
     }
 
-    /** Deletes the questions whose last answer is older than any run that is left. */
+    /** What {@link #keep} has got for this key. */
+    public <T extends Record> Optional<T> kept(String key, Class<T> type) {
+        return IfReadable.get(() -> Files.readString(directory().resolve(key))).flatMap(text -> read(text, type));
+    }
+
+    /** Keeps something that can be computed again, if tests have run in this archive. */
+    public void keep(String key, Record value) {
+        try {
+            if (Files.isDirectory(directory())) {
+                AtomicFile.write(directory().resolve(key), ArchiveJson.line(value));
+            }
+        } catch (ArchiveException e) {
+            // It is computed again next time.
+        }
+    }
+
+    /** Deletes the keys whose last answer is older than any run that is left. */
     public void removeOlderThanAllRuns() {
         Instant time = archive.runs().stream()
                 .flatMap(run -> IfReadable.get(() -> RunSummary.read(run).start()).stream())

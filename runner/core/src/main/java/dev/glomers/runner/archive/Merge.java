@@ -47,8 +47,8 @@ public record Merge(List<Divided> shards, List<String> passedOver, List<String> 
             return new Divided(run.directory(), run.manifest(), shard, null, owed == 0 ? "" : lack, cells);
         }
 
-        private Identity identity() {
-            return RunIdentity.of(directory, run);
+        private TestList tests() {
+            return TestList.in(directory).orElseGet(() -> TestList.ofEarlierVersion(directory, run));
         }
 
         private List<String> labels() {
@@ -80,40 +80,50 @@ public record Merge(List<Divided> shards, List<String> passedOver, List<String> 
         all.sort(Comparator.comparing((Divided one) -> one.shard().index())
                 .thenComparing(one -> one.run().start())
                 .thenComparing(Divided::directory));
-        for (Divided other : all) {
-            refusal(all.get(0), other, differences(all.get(0), other), kind).ifPresent(problems::add);
+        for (Divided other : all.stream().skip(1).toList()) {
+            refusal(all.get(0), other, changes(all.get(0), other), kind).ifPresent(problems::add);
         }
         return problems.isEmpty() ? chosen(all, kind) : new Merge(all, List.of(), problems);
     }
 
-    private static Optional<String> refusal(Divided first, Divided other, List<String> differences, String kind) {
-        if (differences.isEmpty()) {
+    private static Optional<String> refusal(Divided first, Divided other, RecordChanges changes, String kind) {
+        if (changes.isEmpty()) {
             return Optional.empty();
+        }
+        if (changes.hasGaps() || changes.lacksRawFiles()) {
+            String fix = changes.hasGaps()
+                    ? "expected complete records: remove the cause, or do the whole " + kind + " without --shard"
+                    : "expected the shards with their directories named store: copy these too, or run all shards with"
+                            + " the same secret in " + ShardKey.VARIABLE;
+            return Optional.of("%s: found a shard that cannot be compared with the others\n    %s\n    %s"
+                    .formatted(other.directory(), changes.text(), fix));
         }
         return Optional.of("%s: found a shard of another %s than in %s; they differ in\n    "
                         .formatted(other.directory(), kind, first.directory())
-                + Identity.lines(differences)
+                + changes.text()
                 + "\n    expected shards of one %s: leave this one out".formatted(kind));
     }
 
-    private static List<String> differences(Divided first, Divided other) {
-        List<String> differences = first.identity().differences(other.identity());
+    private static RecordChanges changes(Divided first, Divided other) {
+        RecordChanges changes = first.tests().changes(first.run(), other.tests(), other.run());
         Shard there = first.shard();
         Shard here = other.shard();
         if (there.count() != here.count()) {
-            differences.add("shards: there %s, here %s".formatted(there.count(), here.count()));
+            changes.add("shards: there %s, here %s".formatted(there.count(), here.count()));
         } else if (!there.whole().equals(here.whole())) {
-            differences.add("which tests were divided");
+            changes.add("which tests were divided");
         }
         if (first.hunt() != null && other.hunt() != null) {
-            RunManifest.compare(
+            changes.compare(
                     "the hunt's method (--hunt)",
                     first.hunt().method(),
-                    other.hunt().method(),
-                    differences);
-            RunManifest.compare("seeds", first.hunt().seeds(), other.hunt().seeds(), differences);
+                    other.hunt().method());
+            changes.compare(
+                    "seeds",
+                    Long.toString(first.hunt().seeds()),
+                    Long.toString(other.hunt().seeds()));
         }
-        return differences;
+        return changes;
     }
 
     private static Merge chosen(List<Divided> all, String kind) {
@@ -140,9 +150,9 @@ public record Merge(List<Divided> shards, List<String> passedOver, List<String> 
                 problems.add("%s: found shard %s %s".formatted(one.directory(), shard, problem));
             }
         }
-        ShardInputs inputs = new ShardInputs();
+        JoinedRecords records = new JoinedRecords();
         for (Divided shard : shards) {
-            refusal(shards.get(0), shard, inputs.add(shard.directory(), shard.run()), kind)
+            refusal(shards.get(0), shard, records.add(shard.directory(), shard.run(), shard.hunt() != null), kind)
                     .ifPresent(problems::add);
         }
         if (problems.isEmpty() && !shards.isEmpty()) {
@@ -213,7 +223,10 @@ public record Merge(List<Divided> shards, List<String> passedOver, List<String> 
         }
         shards.forEach(shard -> PackedCells.checkUnpacked(shard.directory()));
         RunWriter writer = archive.startRun(manifest);
-        Identity.in(shards.get(0).directory()).ifPresent(whole -> whole.writeIn(writer.directory(), manifest));
+        Path first = shards.get(0).directory();
+        TestList.in(first).ifPresent(whole -> whole.writeIn(writer.directory(), manifest));
+        Archive.resolvedTests(first).ifPresent(writer::writeResolvedTests);
+        Archive.rawExperiment(first).ifPresent(writer::writeRawExperiment);
         Instant end = manifest.start();
         for (Divided shard : shards) {
             Run part = Archive.read(shard.directory());
@@ -222,8 +235,8 @@ public record Merge(List<Divided> shards, List<String> passedOver, List<String> 
                 Path source = Archive.cellFolder(shard.directory(), cell.id());
                 Path target = writer.cellDirectory(cell.id());
                 CellDirectory.copy(source, target);
-                // The private part of an identity is not in the directory of its test.
-                Identity.in(source).ifPresent(identity -> identity.writeIn(target, shard.run()));
+                // The private part of a record is not in the directory of its test.
+                TestRecord.in(source).ifPresent(record -> record.writeIn(target, shard.run()));
                 writer.writeCell(cell);
                 Instant ended = Objects.requireNonNullElse(
                         shard.run().end(), cell.start().plus(cell.duration()));

@@ -18,7 +18,7 @@ public final class RunFiles {
 
     /** A name that is missing here is never deleted. {@code UserFilesIT} notices that. */
     private static final PathMatcher OF_RUN = names(
-            "run.json,run.log,identity.json,programs.json,solutions.yaml,builds,store,cells,cells.zip",
+            "run.json,run.log,tests.json,identity.json,programs.json,solutions.yaml,builds,store,cells,cells.zip",
             "cells.csv,groups.csv,effects.csv,grades.csv",
             "report.html,report.md,report-files,report-with-cells.html,nodes",
             CHARTS,

@@ -93,14 +93,22 @@ public final class RunWriter {
                 .filter(cell ->
                         cell.outcome() != Outcome.UNFINISHED && cell.id().equals(id))
                 .filter(cell -> Archive.detail(directory, id).isPresent())
-                .filter(cell -> Identity.in(folder).isPresent() || Files.notExists(directory.resolve(Identity.FILE)))
+                .filter(cell -> TestRecord.in(folder).isPresent() || Files.notExists(directory.resolve(TestList.FILE)))
                 .filter(cell -> !cell.status().isVerdict()
                         || folder.resolve("results.edn").toFile().length() > 0);
     }
 
     /** See {@link Archive#rawExperiment}. */
     public void writeRawExperiment(String text) {
-        Path file = directory.resolve(Archive.RAW_EXPERIMENT);
+        writeRawFile(directory.resolve(Archive.RAW_EXPERIMENT), text);
+    }
+
+    /** See {@link Archive#resolvedTests}. */
+    public void writeResolvedTests(String json) {
+        writeRawFile(directory.resolve(Archive.RESOLVED_TESTS), json);
+    }
+
+    private static void writeRawFile(Path file, String text) {
         try {
             Files.createDirectories(file.resolveSibling(""));
         } catch (IOException e) {

@@ -22,7 +22,7 @@ public final class TestFiles {
     private static final long MAX_BYTES = 1 << 30;
 
     /** Each test writes these itself. They are only checked. */
-    private static final List<String> OWN = List.of(Archive.CELL, Identity.FILE);
+    private static final List<String> OWN = List.of(Archive.CELL, TestRecord.FILE);
 
     private TestFiles() {}
 

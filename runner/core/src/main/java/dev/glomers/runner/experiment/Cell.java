@@ -3,7 +3,6 @@ package dev.glomers.runner.experiment;
 import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 
-import dev.glomers.bench.input.InvalidTestException;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.SavedTests;
 import dev.glomers.bench.input.TestDraft;
@@ -12,7 +11,6 @@ import dev.glomers.bench.plan.Origin;
 import dev.glomers.bench.plan.ServiceSettings;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.plan.TestPlan;
-import dev.glomers.bench.support.WorkingDirectory;
 import dev.glomers.bench.support.yaml.Location;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.DirectoryName;
@@ -45,6 +43,7 @@ import java.util.stream.Stream;
  * @param notes sentences that say how the cell differs from the test that its name promises
  * @param unjudged the limits that {@link #quick} has taken out of the expectations
  * @param sharedSeed present if the cell shares its seed with the other settings of a matrix
+ * @param directory the absolute one in which the command that has chosen the cell was started
  */
 public record Cell(
         Path experiment,
@@ -63,7 +62,8 @@ public record Cell(
         ReportChoice report,
         List<String> notes,
         UnjudgedLimits unjudged,
-        Optional<SharedSeed> sharedSeed) {
+        Optional<SharedSeed> sharedSeed,
+        Path directory) {
     /** The time limit of a {@link #quick} test. */
     public static final int QUICK_SECONDS = 5;
 
@@ -76,6 +76,29 @@ public record Cell(
         SortedMap<String, Location> known = new TreeMap<>(origins);
         known.keySet().retainAll(parameters.keySet());
         origins = Collections.unmodifiableSortedMap(known);
+    }
+
+    /** A cell that this process has chosen. */
+    public Cell(
+            Path experiment,
+            String id,
+            String name,
+            String workload,
+            NodeSpec node,
+            SortedMap<String, String> options,
+            SortedMap<String, String> parameters,
+            Optional<Long> seed,
+            Optional<Duration> timeout,
+            List<Expectation> expectations,
+            List<PublishedRecord> records,
+            SortedMap<String, Location> origins,
+            List<Tunable> tunables,
+            ReportChoice report,
+            List<String> notes,
+            UnjudgedLimits unjudged,
+            Optional<SharedSeed> sharedSeed) {
+        this(experiment, id, name, workload, node, options, parameters, seed, timeout, expectations, records, origins,
+                tunables, report, notes, unjudged, sharedSeed, Path.of("").toAbsolutePath());
     }
 
     /**
@@ -92,9 +115,8 @@ public record Cell(
                 .arguments(node.arguments())
                 .values(values)
                 .seed(testSeed);
-        Path here = WorkingDirectory.get();
         String scenario = options.get(CaseScenario.KEY);
-        PreparedTest test = scenario == null ? draft.describe(here) : SavedTests.read(Path.of(scenario), here, draft);
+        PreparedTest test = scenario == null ? draft.describe(directory) : SavedTests.read(Path.of(scenario), directory, draft);
         return test.withPlan(
                 test.plan().toBuilder().origin(Optional.of(origin(test.plan()))).build());
     }

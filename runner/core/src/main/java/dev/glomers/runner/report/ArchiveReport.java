@@ -1,5 +1,8 @@
 package dev.glomers.runner.report;
 
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import dev.glomers.runner.archive.Reuse;
 import static java.util.stream.Collectors.joining;
 
 import dev.glomers.checkers.text.Plural;
@@ -17,6 +20,7 @@ import dev.glomers.runner.archive.PackedCells;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunSummary;
 import dev.glomers.runner.archive.RunTable;
+import dev.glomers.runner.report.RenderedSection.RenderedHistory;
 import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.report.format.ProvenanceLines;
 import dev.glomers.runner.report.format.SafeText;
@@ -43,7 +47,7 @@ import java.util.stream.Stream;
 
 /** {@code results/index.html}: the newest runs and hunts of all experiments. On a server, also those that still run. */
 public record ArchiveReport(
-        Archive archive, boolean isLive, String title, List<Section> experiments, Set<String> problems) {
+        Archive archive, boolean isLive, String title, List<RenderedSection> experiments, Set<String> problems) {
     public static final String FILE = "index.html";
 
     /** The maximum number of runs that the page lists for each experiment. Its history has all of them. */
@@ -60,15 +64,10 @@ public record ArchiveReport(
             String question,
             List<Answer> answers,
             Optional<Highlight> highlight,
-            List<HistoryChart> histories,
+            String history,
             List<Row> rows,
             int older,
             List<HuntRow> hunts) {
-        public String explorerData() {
-            return PageData.json(
-                    histories.stream().flatMap(chart -> chart.data().stream()).toList());
-        }
-
         /**
          * The user's experiments come first, the most recent one on top. Those whose newest run is packed follow,
          * as after a clone or a build. Nobody chose their order in time, so the one with the most tests leads.
@@ -79,6 +78,14 @@ public record ArchiveReport(
             return isPacked
                     ? -rows.stream().mapToLong(row -> row.summary().planned()).sum()
                     : Long.MIN_VALUE;
+        }
+    }
+
+    /** The histories of an experiment. */
+    public record Histories(String name, List<HistoryChart> histories) {
+        public String explorerData() {
+            return PageData.json(
+                    histories.stream().flatMap(chart -> chart.data().stream()).toList());
         }
     }
 
@@ -120,69 +127,154 @@ public record ArchiveReport(
         }
     }
 
-    /** The same archive always gives the same bytes. */
+    /** Reads all runs. The same archive always gives the same bytes. */
     public static Path write(Archive archive) {
-        archive.runs().forEach(Reports::writeIfKilled);
+        return write(archive, Reading.ALL);
+    }
+
+    /** Reads only the experiments that have changed since the page was last written, so that a long history slows no run down. */
+    public static Path update(Archive archive) {
+        return write(archive, Reading.CHANGED);
+    }
+
+    private enum Reading {
+        ALL,
+        CHANGED,
+        FOR_SERVER
+    }
+
+    private static Path write(Archive archive, Reading reading) {
+        List<Path> runs = archive.runs();
+        runs.forEach(Reports::writeIfKilled);
         Path file = archive.folder().resolve(FILE);
         // A directory named results may have pages of the user.
         for (int number = 2; !OutputFile.INDEX.mayWrite(file); number++) {
             file = file.resolveSibling("index-" + number + ".html");
         }
-        AtomicFile.write(file, html(archive, false));
+        AtomicFile.write(file, html(archive, runs, reading));
         return file;
     }
 
     /** The page for a server, with the runs that are still running, and links to directories without a report. */
     public static String live(Archive archive) {
-        return html(archive, true);
+        return html(archive, archive.runs(), Reading.FOR_SERVER);
     }
 
-    private static String html(Archive archive, boolean isLive) {
-        List<Path> runs = archive.runs();
+    private static String html(Archive archive, List<Path> runs, Reading reading) {
         Map<String, List<Path>> byExperiment = CellGroup.by(runs, Archive::experimentOf);
         List<Path> hunts = archive.hunts();
-        hunts.forEach(hunt -> byExperiment.putIfAbsent(Archive.experimentOf(hunt), List.of()));
+        Map<String, List<Path>> huntsByExperiment = CellGroup.by(hunts, Archive::experimentOf);
+        huntsByExperiment.keySet().forEach(name -> byExperiment.putIfAbsent(name, List.of()));
         String title = Stream.of(counted(runs.size(), "run"), counted(hunts.size(), "hunt"))
                 .filter(part -> !part.isEmpty())
                 .collect(joining(" and "))
                 .replaceFirst("^one", "One");
-        ArchiveReport page =
-                new ArchiveReport(archive, isLive, title, new ArrayList<>(), new ConcurrentSkipListSet<>());
-        byExperiment.forEach(page::add);
-        page.experiments().sort(Comparator.comparingLong(section -> section.rank(archive)));
+        ArchiveReport page = empty(archive, reading == Reading.FOR_SERVER, title);
+        byExperiment.forEach((name, its) -> page.add(name, its, huntsByExperiment.getOrDefault(name, List.of()), reading));
+        page.experiments().sort(Comparator.comparingLong(RenderedSection::rank));
         return Assets.render("index.jte", page);
+    }
+
+    private static ArchiveReport empty(Archive archive, boolean isLive, String title) {
+        return new ArchiveReport(archive, isLive, title, new ArrayList<>(), new ConcurrentSkipListSet<>());
     }
 
     private static String counted(int count, String what) {
         return count == 0 ? "" : count == 1 ? "one " + what : Plural.of(count, what);
     }
 
-    private void add(String name, List<Path> directories) {
-        // In parallel, since each run writes the index, and an archive may have hundreds.
-        List<ListedRun> runs = directories.parallelStream()
+    private void add(String name, List<Path> runs, List<Path> hunts, Reading reading) {
+        List<String> stamps = RenderedSection.stampsOf(runs);
+        String stamp = RenderedSection.joined(stamps) + RenderedSection.joined(RenderedSection.stampsOf(hunts));
+        Optional<RenderedSection> kept =
+                reading == Reading.CHANGED ? RenderedSection.keptIn(archive, name) : Optional.empty();
+        if (kept.isPresent() && kept.get().stamp().equals(stamp)) {
+            experiments.add(kept.get());
+            problems.addAll(kept.get().problems());
+            return;
+        }
+        // Each section has its own problems.
+        ArchiveReport part = empty(archive, isLive, title);
+        List<ListedRun> listed = new ArrayList<>(part.listed(runs.stream().limit(SHOWN).toList()));
+        Optional<RenderedHistory> history = kept.filter(any -> runs.size() > SHOWN && kept.get().problems().isEmpty())
+                .map(RenderedSection::history)
+                .filter(earlier -> isCurrent(earlier, stamps, listed));
+        Predicate<Path> isNeeded =
+                run -> history.isEmpty() || history.get().leading().contains(String.valueOf(run.getFileName()));
+        listed.addAll(part.listed(runs.stream().skip(SHOWN).filter(isNeeded).toList()));
+        int older = Math.max(0, (history.isEmpty() ? listed.size() : runs.size()) - SHOWN);
+        RenderedHistory shown = history.orElseGet(() -> historyOf(name, listed, stamps));
+        part.sectionOf(name, listed, older, hunts, shown.html()).ifPresent(section -> {
+            RenderedSection rendered = new RenderedSection(
+                    name,
+                    stamp,
+                    Assets.renderPart("indexSection.jte", section),
+                    section.answers().get(0).mark(),
+                    section.rank(archive),
+                    List.copyOf(part.problems),
+                    shown);
+            experiments.add(rendered);
+            if (!isLive) {
+                rendered.keepIn(archive);
+            }
+        });
+        problems.addAll(part.problems);
+    }
+
+    private List<ListedRun> listed(List<Path> directories) {
+        // In parallel, since an archive may have hundreds.
+        return directories.parallelStream()
                 .flatMap(directory -> read(directory, RunTable::read).stream()
                         .map(table -> new ListedRun(directory, address(directory), link(directory), table)))
                 .toList();
+    }
+
+    private static RenderedHistory historyOf(String name, List<ListedRun> runs, List<String> stamps) {
+        List<HistoryChart> charts = History.of(runs).stream().map(HistoryChart::of).toList();
+        String html = charts.isEmpty() ? "" : Assets.renderPart("runHistory.jte", new Histories(name, charts));
+        List<ListedRun> complete = runs.stream().filter(run -> run.isComplete() && run.summary().planned() > 1).toList();
+        List<String> leading = Stream.concat(newestOfEachHarness(runs).stream(), newestOfEachHarness(complete).stream())
+                .map(run -> String.valueOf(run.directory().getFileName()))
+                .toList();
+        return new RenderedHistory(stamps.size(), RenderedSection.joined(stamps), html, leading);
+    }
+
+    /** Whether its runs are unchanged, and all later ones have only reused the results of its last one. Such a run can be no step. */
+    private static boolean isCurrent(RenderedHistory history, List<String> stamps, List<ListedRun> newest) {
+        int later = stamps.size() - history.runs();
+        if (later < 0
+                || later >= newest.size()
+                || !history.stamp().equals(RenderedSection.joined(stamps.subList(later, stamps.size())))) {
+            return false;
+        }
+        Set<String> covered = resultsOf(newest.get(later));
+        return newest.stream().limit(later).allMatch(run -> covered.containsAll(resultsOf(run)));
+    }
+
+    private static Set<String> resultsOf(ListedRun listed) {
+        return IfReadable.get(() -> listed.table().measurements(listed.directory()))
+                .map(run -> run.cells().stream()
+                        .map(test -> test.id() + " " + Reuse.originOf(run, test) + " " + test.grade())
+                        .collect(Collectors.toSet()))
+                .orElse(Set.of(listed.address()));
+    }
+
+    /** Empty if nothing of the experiment can be read. */
+    private Optional<Section> sectionOf(String name, List<ListedRun> runs, int older, List<Path> ofHunts, String history) {
         List<Row> rows = runs.stream().limit(SHOWN).map(this::row).toList();
-        List<HuntRow> hunts = archive.huntsOf(name).stream()
+        List<HuntRow> hunts = ofHunts.stream()
                 .limit(HUNTS_SHOWN)
                 .flatMap(directory ->
                         read(directory, HuntRecord::manifest).map(hunt -> new HuntRow(link(directory), hunt)).stream())
                 .toList();
         if (runs.isEmpty() && hunts.isEmpty()) {
-            return;
+            return Optional.empty();
         }
-        experiments.add(new Section(
-                name,
-                runs.isEmpty()
-                        ? hunts.get(0).hunt().run().question()
-                        : runs.get(0).summary().question(),
-                answers(runs, hunts),
-                Highlight.of(runs),
-                History.of(runs).stream().map(HistoryChart::of).toList(),
-                rows,
-                Math.max(0, runs.size() - SHOWN),
-                hunts));
+        String question = runs.isEmpty()
+                ? hunts.get(0).hunt().run().question()
+                : runs.get(0).summary().question();
+        return Optional.of(
+                new Section(name, question, answers(runs, hunts), Highlight.of(runs), history, rows, older, hunts));
     }
 
     /** The newest run on the simulator and the newest one on Maelstrom, the newer one first. */

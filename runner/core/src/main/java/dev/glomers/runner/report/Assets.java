@@ -59,8 +59,13 @@ public enum Assets {
 
     /** Renders a template of {@code src/main/jte}, whose only parameter is the page. */
     public static String render(String template, Object page) {
+        return PrivatePaths.here().shorten(renderPart(template, page));
+    }
+
+    /** The same for a part of a page. It still has its absolute paths. */
+    static String renderPart(String template, Object part) {
         StringOutput html = new StringOutput();
-        TEMPLATES.render(template, page, html);
-        return PrivatePaths.here().shorten(html.toString());
+        TEMPLATES.render(template, part, html);
+        return html.toString();
     }
 }

@@ -1,5 +1,8 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.runner.run.identity.PlannedRecords;
+import dev.glomers.runner.run.identity.Recorder;
+import dev.glomers.runner.archive.TestRecord;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.StoredPlan;
 import dev.glomers.checkers.text.Warning;
@@ -12,10 +15,8 @@ import dev.glomers.runner.archive.Reuse;
 import dev.glomers.runner.archive.TestFiles;
 import dev.glomers.runner.archive.TrimmedCell;
 import dev.glomers.runner.experiment.Cell;
-import dev.glomers.runner.experiment.Expectation;
 import dev.glomers.runner.run.identity.KnownResults;
 import dev.glomers.runner.run.identity.KnownResults.Known;
-import dev.glomers.runner.run.identity.Question;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -26,26 +27,28 @@ import java.util.Optional;
 /**
  * Gives a cell the result of an equal test, with a copy of its files, and offers the cell's own result to later ones.
  *
- * @param ownTest asks for the cell's own test, without a search for races
+ * @param ownTest the cell's own test, without a search for races
  */
-record CellReuse(RunContext context, Cell cell, PreparedTest task, Question ownTest) {
+record CellReuse(RunContext context, Cell cell, PreparedTest task, Recorder ownTest) {
     /** Empty if the result depends on this machine's speed, or if the test has to run in any case. */
     static Optional<CellReuse> of(RunContext context, Cell cell, PreparedTest task) {
-        if (!context.options().known().keepsAnswers() || context.options().runsTwice()) {
+        Recorder test = context.recorded(cell).recorder();
+        if (!context.options().known().keepsAnswers()
+                || context.options().runsTwice()
+                || !CellTask.isReusable(cell, test, context.engine())) {
             return Optional.empty();
         }
-        List<Expectation> verdicts = cell.withoutLimits().expectations();
-        // Limits decide whether an expected failure is replayed, and whether Maelstrom's messages are searched for
-        // costs.
-        boolean expectsFailure = verdicts.stream()
-                .anyMatch(
-                        each -> each instanceof Expectation.Verdict verdict && verdict.expected() != CellStatus.VALID);
-        boolean needsCosts = verdicts.size() < cell.expectations().size()
-                && context.engine().maelstrom().isPresent();
-        return CellTask.question(cell, task, context.engine())
-                .map(test -> test.and(expectsFailure ? cell.expectations() : verdicts, needsCosts))
-                .map(test -> StaleRerun.isCandidate(cell) ? test.and("with stale reads, if they matter") : test)
-                .map(test -> new CellReuse(context, cell, task, test));
+        Recorder ownTest = test.with(test.planned().checks().withRaceBudget(""));
+        return Optional.of(new CellReuse(context, cell, task, ownTest));
+    }
+
+    /** Names what has changed since the test last ran. Empty if it runs for another reason, or for the first time. */
+    List<String> changes() {
+        return context.earlier()
+                .recordOf(cell)
+                .filter(last -> known().givesAnswers() && !last.plan().containsKey(PlannedRecords.NO_NODE))
+                .map(last -> context.recorded(cell).recorder().changesSince(last).lines())
+                .orElse(List.of());
     }
 
     private KnownResults known() {
@@ -61,12 +64,12 @@ record CellReuse(RunContext context, Cell cell, PreparedTest task, Question ownT
                 .normalize();
     }
 
-    /** Asks for the cell's whole result. Empty if it has a search that ends after a given time. */
-    private Optional<Question> wholeTest() {
+    /** The test with its search for races. Empty if that ends after a given time. */
+    private Optional<Recorder> wholeTest() {
         if (!context.options().raceTested().contains(cell.id())) {
             return Optional.of(ownTest);
         }
-        return Optional.of(ownTest.and("with its search for races"))
+        return Optional.of(ownTest.with(ownTest.planned().checks().withRaceBudget(TestRecord.Checks.COUNTED_WORK)))
                 .filter(any -> context.options().races().budget().isEmpty());
     }
 
@@ -74,7 +77,7 @@ record CellReuse(RunContext context, Cell cell, PreparedTest task, Question ownT
     Optional<CellRecord> adopt() {
         Instant start = Instant.now();
         return wholeTest()
-                .flatMap(question -> known().find(question, KnownTest.class)
+                .flatMap(test -> known().find(test, KnownTest.class)
                         .flatMap(found -> adopt(found, start).stream())
                         .findFirst());
     }
@@ -84,13 +87,11 @@ record CellReuse(RunContext context, Cell cell, PreparedTest task, Question ownT
         Optional<CellRecord> graded = test.recordFor(cell, denseTest())
                 .filter(record -> hasFilesFor(record, test.files()) && copyFiles(record, test.files()));
         return graded.map(record -> {
-            CellRecord result = context.identities()
-                    .writeKnown(cell, found.inputs())
-                    .map(record::withWarning)
-                    .orElse(record);
+            Recorder.Inputs inputs = new Recorder.Inputs(found.inputs(), List.of(), start);
+            CellRecord result = context.writeRecord(cell, inputs, record);
             context.writer().writeCell(result);
             // The run with the original may be deleted.
-            new Offer(this, found.inputs(), start).ofWholeTest(record, test.grounds());
+            new Offer(this, inputs).ofWholeTest(record, test.grounds());
             return result;
         });
     }
@@ -136,28 +137,27 @@ record CellReuse(RunContext context, Cell cell, PreparedTest task, Question ownT
                 && decisive.result().warnings().stream()
                         .noneMatch(warning -> warning.kind() == Warning.Kind.UNCONFIRMED_FAILURE)
                 && replay.raisesNoDoubt();
-        return ownTest.inputs(
-                        context.identities().usedBy(cell),
-                        Optional.of(context.writer().directory()))
-                .filter(any -> isSettled)
-                .map(inputs -> new Offer(this, inputs, context.identities().startOf(cell)));
+        BegunTest recorded = context.recorded(cell);
+        return isSettled && !recorded.used().dependsOnChance()
+                ? Optional.of(new Offer(this, recorded.inputs(context.writer().directory())))
+                : Optional.empty();
     }
 
-    /** Makes the archived results of the cell known. They depend on these paths, as they were at this time. */
-    record Offer(CellReuse reuse, List<Path> inputs, Instant start) {
+    /** Makes the archived results of the cell known, which depend on these inputs. */
+    record Offer(CellReuse reuse, Recorder.Inputs inputs) {
         void ofWholeTest(CellRecord record, KnownTest.Grounds grounds) {
             Path directory = reuse.context.directoryOf(reuse.cell);
-            reuse.wholeTest().ifPresent(question -> add(question, record, grounds, directory));
+            reuse.wholeTest().ifPresent(test -> add(test, record, grounds, directory));
         }
 
         void ofOwnTest(CellRecord record, KnownTest.Grounds grounds, Path directory) {
             add(reuse.ownTest, record, grounds, directory);
         }
 
-        private void add(Question question, CellRecord record, KnownTest.Grounds grounds, Path directory) {
+        private void add(Recorder test, CellRecord record, KnownTest.Grounds grounds, Path directory) {
             if (record.outcome() != Outcome.UNFINISHED) {
                 reuse.describe(record, grounds, directory)
-                        .ifPresent(test -> reuse.known().add(question, new Known<>(test, inputs), start));
+                        .ifPresent(answer -> reuse.known().add(test, inputs, answer));
             }
         }
     }

@@ -51,7 +51,7 @@ record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
                 context.events().accept(new RunEvent.CellEnded(known.get(), context.directoryOf(cell), ""));
                 return Optional.empty();
             }
-            announce(cell, task);
+            announce(cell, task, reuse.map(CellReuse::changes).orElse(List.of()));
             CellTries own = CellTries.run(context, cell, task, turn);
             CellTries tries = own.decidedBy(StaleRerun.after(context, own.best().test()));
             RaceSearch search = new RaceSearch(context, tries.best().test());
@@ -147,10 +147,10 @@ record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
         }
     }
 
-    private void announce(Cell cell, PreparedTest task) {
+    private void announce(Cell cell, PreparedTest task, List<String> changes) {
         String directory = context.directoryOf(cell).toString();
         List<String> command = context.engine().recordedArgv(task);
-        context.events().accept(new RunEvent.CellBegan(cell.planned().readableId(), cell.id(), directory, command));
+        context.events().accept(new RunEvent.CellBegan(cell.planned().readableId(), cell.id(), directory, command, changes));
     }
 
     /** A verdict stands without its replay. A crash does not, since Ctrl-C may have caused it. */
@@ -210,7 +210,7 @@ record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
     /** Writes the cell's files. Returns its record as it is archived. */
     private CellRecord archive(GradedTest test, CellRecord found) throws IOException {
         CellRecord result =
-                context.identities().write(test.cell()).map(found::withWarning).orElse(found);
+                context.writeRecord(test.cell(), context.recorded(test.cell()).inputs(context.writer().directory()), found);
         saveSpace(test, result);
         context.writer().writeDetail(result.id(), test.result().detail());
         context.writer().writeCell(result);

@@ -1,5 +1,6 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.runner.run.identity.Recorder;
 import dev.glomers.bench.application.PairRun;
 import dev.glomers.bench.hunt.FaultSeeds;
 import dev.glomers.bench.input.PreparedTest;
@@ -14,7 +15,6 @@ import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.experiment.SharedSeed;
-import dev.glomers.runner.run.identity.Question;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -115,11 +115,11 @@ public final class CellTask {
         return engine.isTraced() || isVirtual(cell, engine);
     }
 
-    /** Asks for the result of a test. Empty if it is graded by the real clock, or if nobody sees what it depends on. */
-    static Optional<Question> question(Cell cell, PreparedTest task, Engine engine) {
+    /** Whether a test gives the same result wherever its record is the same. The real clock, for example, decides that of others. */
+    static boolean isReusable(Cell cell, Recorder test, Engine engine) {
         boolean hasLimitOnCpu =
                 cell.expectations().stream().anyMatch(each -> each.metric().equals(Metric.CPU_PER_OP.label()));
-        return isRepeatable(cell, engine) && !hasLimitOnCpu ? Question.ofTest(cell, task, engine) : Optional.empty();
+        return isRepeatable(cell, engine) && !hasLimitOnCpu && test.canBeWatched();
     }
 
     /** Cells of one run for which this is equal have the same test. */

@@ -1,5 +1,7 @@
 package dev.glomers.runner.run;
 
+import java.util.concurrent.ConcurrentHashMap;
+import dev.glomers.runner.archive.TestList;
 import dev.glomers.bench.process.os.ProcessCpu;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellDetail;
@@ -32,7 +34,7 @@ import java.util.stream.Collectors;
 public final class ExperimentRun {
     private final Engine engine;
     private final RunWriter writer;
-    private final RunIdentities identities;
+    private final RunRecords records;
     private final Consumer<RunEvent> events;
     private final CellRun cellRun;
     private final Clock clock;
@@ -57,12 +59,16 @@ public final class ExperimentRun {
             }
         };
         this.clock = clock;
-        this.identities = new RunIdentities(writer.directory(), writer.manifest(), engine, options);
-        RunContext context = new RunContext(engine, writer, options, identities, clock, stopSwitch, events, running -> {
+        this.records = new RunRecords(writer.directory(), writer.manifest(), engine, options);
+        EarlierTests earlier = new EarlierTests(
+                Archive.around(writer.directory()), writer.manifest().experiment());
+        Consumer<RunEvent.CellRunning> statusEvents = running -> {
             if (reportsRunningCells) {
                 events.accept(running);
             }
-        });
+        };
+        RunContext context = new RunContext(
+                engine, writer, options, records, new ConcurrentHashMap<>(), earlier, clock, stopSwitch, events, statusEvents);
         // Only a search for races needs the CPU time, whose readings would slow down a run of many short tests.
         CpuAccounts cpu = new CpuAccounts(options.raceTested().isEmpty() ? () -> Duration.ZERO : ProcessCpu::total);
         this.cellRun = new CellRun(context, seed, cpu);
@@ -83,7 +89,7 @@ public final class ExperimentRun {
      * Builds the nodes, runs the cells, and archives the end. Returns whether it was stopped; then everything is
      * cleaned up.
      *
-     * @param cells those that the run does not plan are {@link ReferenceBuilds}, which are only built
+     * @param cells those that the run does not plan belong to other shards, and are only built
      */
     public boolean execute(List<Cell> cells) {
         End end = () -> writer.writeEnd(clock.instant());
@@ -106,7 +112,7 @@ public final class ExperimentRun {
             Set<String> planned = writer.manifest().plannedIds();
             for (Cell cell : built) {
                 if (!planned.contains(cell.id())) {
-                    identities.writeReference(cell);
+                    records.withoutTest(cell).writeIn(TestList.buildFolder(writer.directory(), cell.id()), writer.manifest());
                 } else if (cell.node() instanceof NodeSpec.Missing missing) {
                     skip(cell, missing);
                 } else {
@@ -158,7 +164,7 @@ public final class ExperimentRun {
         Grade grade = isMissed ? Grade.MISSED : Grade.NONE;
         CellRecord record =
                 CellRecord.withoutResults(cell.planned(), writer.manifest(), node.status(), grade, results, node.why());
-        Optional<CellWarning> unused = identities.write(cell);
+        Optional<CellWarning> unused = records.write(cell, records.withoutTest(cell));
         writer.writeDetail(cell.id(), CellDetail.NONE);
         writer.writeCell(record);
         events.accept(new RunEvent.CellEnded(record, Archive.cellFolder(writer.directory(), cell.id()), ""));

@@ -17,7 +17,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -68,7 +67,7 @@ record KnownTest(String record, Grounds grounds, Files files) {
                 .toList();
         CellRecord kept =
                 copy(record.withWarnings(ofTest), set(CellRecord::reusedFrom).toNullable(origin));
-        return new KnownTest(KnownFiles.Answer.of(new TreeMap<>(), kept).value(), grounds, files);
+        return new KnownTest(KnownFiles.textOf(kept), grounds, files);
     }
 
     /**
@@ -77,8 +76,7 @@ record KnownTest(String record, Grounds grounds, Files files) {
      * @param denseTest the command that names that directory of the cell
      */
     Optional<CellRecord> recordFor(Cell cell, String denseTest) {
-        return new KnownFiles.Answer(new TreeMap<>(), record)
-                .as(CellRecord.class)
+        return KnownFiles.read(record, CellRecord.class)
                 .map(stored -> graded(stored, cell, denseTest));
     }
 

@@ -1,5 +1,8 @@
 package dev.glomers.runner.run;
 
+import java.util.Map;
+import dev.glomers.runner.run.identity.Recorder;
+import dev.glomers.runner.archive.TestRecord;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
@@ -16,16 +19,34 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.function.Consumer;
 
-/** What all cells of a run share. */
+/**
+ * What all cells of a run share.
+ *
+ * @param begun the tests that are not archived yet, by their ids
+ */
 record RunContext(
         Engine engine,
         RunWriter writer,
         RunOptions options,
-        RunIdentities identities,
+        RunRecords records,
+        Map<String, BegunTest> begun,
+        EarlierTests earlier,
         Clock clock,
         StopSwitch stopSwitch,
         Consumer<RunEvent> events,
         Consumer<RunEvent.CellRunning> statusEvents) {
+    /** The first call for a cell marks the start of its test. */
+    BegunTest recorded(Cell cell) {
+        return begun.computeIfAbsent(cell.id(), first -> new BegunTest(records.recorderOf(cell)));
+    }
+
+    /** Writes the record of a test that has ended. Returns its result, with a warning if the node was edited during the run. */
+    CellRecord writeRecord(Cell cell, Recorder.Inputs inputs, CellRecord result) {
+        TestRecord record = recorded(cell).recorder().recordOf(inputs);
+        begun.remove(cell.id());
+        return records.write(cell, record).map(result::withWarning).orElse(result);
+    }
+
     /** The cell's directory in the archive, which need not exist yet. */
     Path directoryOf(Cell cell) {
         return Archive.cellFolder(writer.directory(), cell.id());
@@ -39,7 +60,7 @@ record RunContext(
     /** @param purpose what the status line calls the test; empty for the cell's own */
     Attempt newAttempt(Cell cell, Path work, String purpose) throws IOException {
         return Attempt.in(work, cell.id(), writer.manifest().runId(), Timing.limit(cell, engine))
-                .addingUsedFilesTo(identities.usedBy(cell))
+                .addingUsedFilesTo(recorded(cell).used())
                 .withSyscallRecords(options.runsTwice())
                 .withStatusListener(new CellStatusEvents(cell, purpose, statusEvents));
     }

@@ -1,5 +1,6 @@
 package dev.glomers.runner.run;
 
+import java.util.Optional;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
@@ -59,7 +60,16 @@ public sealed interface RunEvent {
             @JsonIgnore boolean isPartial)
             implements RunEvent {}
 
-    record CellBegan(@JsonIgnore String shown, String cell, String folder, List<String> argv) implements RunEvent {}
+    /** @param changes what differs from the record that the test had when it last ran */
+    record CellBegan(
+            @JsonIgnore String shown, String cell, String folder, List<String> argv, @JsonIgnore List<String> changes)
+            implements RunEvent {
+        /** {@code 3b runs again: ./node.py has changed, and 2 more.} */
+        public Optional<String> whyAgain() {
+            String more = changes.size() > 1 ? ", and " + (changes.size() - 1) + " more" : "";
+            return changes.stream().findFirst().map(first -> shown + " runs again: " + first + more + ".");
+        }
+    }
 
     /**
      * A cell is still running. This comes about once a second, but logs keep only the events that are meant for them.

@@ -53,7 +53,8 @@ public record RunLog(RunWriter writer, Clock clock) implements Consumer<RunEvent
                             read(build.read()));
         }
         if (event instanceof RunEvent.CellBegan cell) {
-            return "test begins: " + cell.cell() + ": " + ShellWords.join(cell.argv());
+            return "test begins: " + cell.cell() + ": " + ShellWords.join(cell.argv())
+                    + cell.whyAgain().map("; "::concat).orElse("");
         }
         if (event instanceof RunEvent.CellRunning cell) {
             return "test runs: " + cell.cell() + ": " + cell.progress();

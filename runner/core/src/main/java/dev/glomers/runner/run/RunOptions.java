@@ -1,5 +1,13 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.runner.archive.CellStatus;
+import java.util.stream.Collectors;
+import dev.glomers.bench.support.Digest;
+import dev.glomers.runner.engine.Engine;
+import dev.glomers.runner.experiment.Expectation;
+import java.util.List;
+import dev.glomers.bench.support.json.RecordWriter;
+import dev.glomers.runner.archive.TestRecord;
 import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 
@@ -10,8 +18,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * How a run treats its cells.
@@ -85,28 +91,34 @@ public record RunOptions(
         return copy(this, set(RunOptions::known).to(results));
     }
 
-    /** The flags that can change the result of any test, with their values, unless these are the defaults. */
-    public SortedMap<String, String> flags() {
-        SortedMap<String, String> flags = new TreeMap<>();
-        if (runsTwice) {
-            flags.put("--twice", "set");
-        }
-        if (failsDisturbed) {
-            flags.put("--fail-disturbed", "set");
-        }
-        return flags;
+    /** How the run judges a test, for its record. A changed limit only grades the result again, so it is no part of this. */
+    TestRecord.Checks checksOf(Cell cell, Engine engine) {
+        List<Expectation> verdicts = cell.withoutLimits().expectations();
+        // Limits decide whether an expected failure is replayed, and whether Maelstrom's messages are searched for
+        // costs.
+        boolean expectsFailure = verdicts.stream()
+                .anyMatch(
+                        each -> each instanceof Expectation.Verdict verdict && verdict.expected() != CellStatus.VALID);
+        return new TestRecord.Checks(
+                digestOf(expectsFailure ? cell.expectations() : verdicts),
+                verdicts.size() < cell.expectations().size()
+                        && engine.maelstrom().isPresent(),
+                StaleRerun.isCandidate(cell),
+                races.cells().contains(cell.id()) ? raceBudget() : "",
+                runsTwice,
+                failsDisturbed);
     }
 
-    /** The same for one test. Only a test has a budget for races, so a search that was cut short may resume with another. */
-    SortedMap<String, String> flagsOf(Cell cell) {
-        SortedMap<String, String> flags = flags();
-        if (raceTested().contains(cell.id())) {
-            flags.put("the search for races", "wanted");
-            races.budget()
-                    .ifPresent(budget -> flags.put(
-                            "--race-budget", Timing.show(budget.time()) + (budget.isCpuTime() ? " of CPU" : "")));
-        }
-        return flags;
+    static String digestOf(List<Expectation> expectations) {
+        return Digest.of(expectations.stream()
+                .map(each -> RecordWriter.write((Record) each).toString())
+                .collect(Collectors.joining()));
+    }
+
+    private String raceBudget() {
+        return races.budget()
+                .map(budget -> Timing.show(budget.time()) + (budget.isCpuTime() ? " of CPU" : ""))
+                .orElse(TestRecord.Checks.COUNTED_WORK);
     }
 
     /** The ids of the cells whose own test is followed by a search for races. */

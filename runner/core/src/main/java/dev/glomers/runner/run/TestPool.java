@@ -1,14 +1,15 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.runner.archive.EngineVersion;
+import dev.glomers.runner.run.identity.Recorder;
+import dev.glomers.runner.archive.TestRecord;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.process.cache.UsedFiles;
-import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Reuse;
 import dev.glomers.runner.engine.Attempt;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.run.identity.KnownResults;
-import dev.glomers.runner.run.identity.Question;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -54,7 +55,7 @@ public final class TestPool implements AutoCloseable {
     private final List<Instant> reused = new CopyOnWriteArrayList<>();
 
     private final AtomicLong ran = new AtomicLong();
-    private Optional<RunIdentities> identities = Optional.empty();
+    private Optional<RunRecords> records = Optional.empty();
 
     /** Every test runs. */
     public TestPool(Engine engine, OptionalInt jobs) {
@@ -129,13 +130,14 @@ public final class TestPool implements AutoCloseable {
             Cell cell, PreparedTest test, Class<T> type, InDirectory<T> task, Predicate<T> isSettled)
             throws InterruptedException {
         Instant asked = Instant.now();
-        Optional<Question> question = CellTask.question(cell, test, engine).filter(any -> known.keepsAnswers());
-        T summary = question.isEmpty()
+        TestRecord.Checks checks = TestRecord.Checks.expecting(RunOptions.digestOf(cell.expectations()));
+        Optional<Recorder> recorder = Optional.of(known)
+                .filter(KnownResults::keepsAnswers)
+                .map(any -> Recorder.of(cell, test, engine, EngineVersion.NONE, checks))
+                .filter(it -> CellTask.isReusable(cell, it, engine));
+        T summary = recorder.isEmpty()
                 ? inDirectory(task)
-                : known.findOrRun(
-                                question.get().and(cell.expectations()),
-                                type,
-                                used -> Optional.of(recording(used, task, isSettled)))
+                : known.findOrRun(recorder.get(), type, used -> Optional.of(recording(used, task, isSettled)))
                         .orElseThrow();
         if (summary.start().isBefore(asked)) {
             reused.add(summary.start());
@@ -175,26 +177,25 @@ public final class TestPool implements AutoCloseable {
 
     /** Runs a test as soon as the machine has room for it. */
     public WatchedTest run(Cell cell, PreparedTest task, Attempt planned) throws InterruptedException {
-        UsedFiles used = recordings.get(Thread.currentThread());
+        UsedFiles used = records.isPresent() ? new UsedFiles() : recordings.get(Thread.currentThread());
         Attempt attempt = used == null ? planned : planned.addingUsedFilesTo(used);
         try (HarnessTurns.Turn turn = turns.ofCell(CpuShare.of(cell, engine, jobs))) {
             return stopSwitch.get(() -> {
                 turn.begin();
-                Optional<RunIdentities> recorder = identities.filter(all -> all.isFirstOf(cell));
-                WatchedTest test = WatchedTest.run(
-                        engine,
-                        task,
-                        recorder.map(all -> attempt.addingUsedFilesTo(all.usedBy(cell)))
-                                .orElse(attempt));
-                Optional<CellWarning> unused = recorder.flatMap(all -> all.write(cell));
+                Instant start = Instant.now();
+                WatchedTest test = WatchedTest.run(engine, task, attempt);
+                // A test that was cut off has not listed its files, and has no result that depends on them.
+                if (used != null && !isStopped()) {
+                    records.ifPresent(ofHunt -> ofHunt.addTestOfHunt(cell, used, start));
+                }
                 return test;
             });
         }
     }
 
-    /** Records the identity of the first test of each cell. Call this before any test. */
-    public void recordIn(RunIdentities ofHunt) {
-        identities = Optional.of(ofHunt);
+    /** Records what the tests of each configuration depend on. Call this before any test. */
+    public void recordIn(RunRecords ofHunt) {
+        records = Optional.of(ofHunt);
     }
 
     /** Kills the running tests and builds. Whoever waits for them gets an {@link InterruptedException}. */

@@ -1,5 +1,6 @@
 package dev.glomers.runner.report;
 
+import dev.glomers.runner.archive.KnownFiles;
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -301,6 +303,25 @@ final class ArchiveReportIT {
         assertTrue(page.contains("and 3 older; glomers list shows them all"), page);
         assertTrue(page.contains("<h1>53 runs</h1>"), page);
         assertTrue(page.length() < 100_000, "too large: " + page.length());
+    }
+
+    @Test
+    void anUpdateReadsOnlyTheExperimentsThatHaveChanged() throws IOException {
+        new KnownFiles(archive()).create();
+        runOf(SampleCells.cell("a").with(Metric.MSGS_PER_OP, 50));
+        Path table = archive().runs().get(0).resolve("cells.csv");
+        String whole = Files.readString(ArchiveReport.update(archive()));
+        byte[] rows = Files.readAllBytes(table);
+        FileTime time = Files.getLastModifiedTime(table);
+
+        // Only a reader would notice this damage.
+        Files.setLastModifiedTime(Files.write(table, new byte[rows.length]), time);
+        assertEquals(whole, Files.readString(ArchiveReport.update(archive())));
+
+        Files.write(table, rows);
+        runOf(SampleCells.cell("a").with(Metric.MSGS_PER_OP, 90));
+        String updated = Files.readString(ArchiveReport.update(archive()));
+        assertEquals(Files.readString(ArchiveReport.write(archive())), updated);
     }
 
     @Test

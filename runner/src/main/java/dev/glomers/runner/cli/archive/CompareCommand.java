@@ -1,5 +1,12 @@
 package dev.glomers.runner.cli.archive;
 
+import dev.glomers.runner.archive.ArchiveException;
+import dev.glomers.runner.archive.CellGroup;
+import java.util.stream.Collectors;
+import dev.glomers.runner.cli.common.CommandErrors;
+import dev.glomers.bench.input.InvalidTestException;
+import dev.glomers.bench.support.RunScope;
+import dev.glomers.runner.cli.run.StoredRunRequest;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.Baselines;
@@ -130,6 +137,9 @@ public final class CompareCommand extends ArchiveCommand {
             description = "With --output, print only whether the simulator and Maelstrom agree.")
     private boolean printsAgreement;
 
+    /** {@link ExitCode#MET}, unless a run could not get its repeats. */
+    private ExitCode codeOfSeeds = ExitCode.MET;
+
     @Override
     protected ExitCode run() throws InterruptedException {
         if (output != null) {
@@ -143,9 +153,8 @@ public final class CompareCommand extends ArchiveCommand {
         OptionalDouble limit = threshold == null ? OptionalDouble.empty() : OptionalDouble.of(share(threshold));
         int mostRepeats = mostRepeats();
         ComparisonReport report = compare(metrics(), limit);
-        AddedSeeds seeds = new AddedSeeds(this);
         if (addsSeeds) {
-            report = MoreSeeds.untilDecided(report, mostRepeats, seeds);
+            report = MoreSeeds.untilDecided(report, mostRepeats, this::addSeeds);
         }
         Terminal terminal = terminal().fitted();
         ComparisonScreen screen = new ComparisonScreen(report, terminal.columns());
@@ -167,7 +176,41 @@ public final class CompareCommand extends ArchiveCommand {
         if (report.regressions() > 0) {
             return ExitCode.MISSED;
         }
-        return seeds.exitCode() == ExitCode.MET && limit.isPresent() ? withoutRegression(report) : seeds.exitCode();
+        return codeOfSeeds == ExitCode.MET && limit.isPresent() ? withoutRegression(report) : codeOfSeeds;
+    }
+
+    /** Asks for the run's tests again, with more repeats of these configurations. Empty if it has not got them. */
+    private Optional<Run> addSeeds(Run run, List<CellGroup> groups, int repeats) {
+        int tests = groups.stream().mapToInt(it -> repeats - MoreSeeds.started(it)).sum();
+        err().println(Terminal.printable("Adding %s to %s, for %s repeats in %s"
+                .formatted(Plural.of(tests, "test"), run.directory(), repeats, Plural.of(groups.size(), "configuration"))));
+        Set<String> ids = groups.stream().map(group -> group.first().id()).collect(Collectors.toSet());
+        StoredRunRequest request = new StoredRunRequest(run.directory(), repeats, cell -> ids.contains(cell.id()));
+        // The two runs may have other texts of the same files.
+        ExitCode ended = RunScope.call(() -> complete(request));
+        Run grown = Archive.read(run.directory());
+        boolean hasRun = ended == ExitCode.MET || ended == ExitCode.MISSED || ended == ExitCode.NOT_JUDGED;
+        if (hasRun && !grown.equals(run)) {
+            return Optional.of(grown);
+        }
+        codeOfSeeds = hasRun ? ExitCode.ENGINE_FAILED : ended;
+        return Optional.empty();
+    }
+
+    private ExitCode complete(StoredRunRequest request) {
+        try {
+            return request.completeQuietly(this);
+        } catch (StoredRunRequest.Refusal e) {
+            err().println(Terminal.multiline("--add-seeds: found that " + request.run() + " can't get more seeds\n    "
+                    + e.getMessage() + "\n    restore what the run tested, or run both versions again with"
+                    + " --repeats 32; with --revision, glomers run takes a node from git"));
+            return ExitCode.BAD_INPUT;
+        } catch (UserError | InvalidTestException | ArchiveException e) {
+            return CommandErrors.print(e, err());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return ExitCode.INTERRUPTED;
+        }
     }
 
     /** A gate passes only if it has compared what it was asked to. */

@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.archive;
 
+import dev.glomers.runner.cli.common.CiOption;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.Merge;
@@ -40,7 +41,7 @@ public final class MergeCommand extends ArchiveCommand {
     private List<Path> directories = new ArrayList<>();
 
     @Mixin
-    private ReportCommand.CiOption ci = new ReportCommand.CiOption();
+    private CiOption ci = new CiOption();
 
     @Override
     protected ExitCode run() {

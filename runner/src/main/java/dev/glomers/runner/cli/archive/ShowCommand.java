@@ -1,29 +1,21 @@
 package dev.glomers.runner.cli.archive;
 
+import dev.glomers.runner.cli.summary.ExperimentHistory;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.HuntRecord;
-import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunManifest;
-import dev.glomers.runner.archive.RunTable;
 import dev.glomers.runner.cli.common.ArchiveAsJson;
 import dev.glomers.runner.cli.common.ArchiveCommand;
-import dev.glomers.runner.cli.common.ArchiveOption;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.FormatOption;
 import dev.glomers.runner.cli.common.Terminal;
-import dev.glomers.runner.cli.summary.HistoryScreen;
 import dev.glomers.runner.cli.summary.HuntScreen;
 import dev.glomers.runner.cli.summary.RunScreen;
-import dev.glomers.runner.report.ArchiveReport;
 import dev.glomers.runner.report.format.ProvenanceLines;
-import dev.glomers.runner.report.index.History;
-import dev.glomers.runner.report.index.ListedRun;
-import dev.glomers.runner.support.UserError;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,24 +67,8 @@ public final class ShowCommand extends ArchiveCommand {
     }
 
     private void showHistory(Path run) {
-        List<Metric> metrics = comparison.metrics();
-        String experiment = Archive.experimentOf(run);
-        List<ListedRun> runs = new ArrayList<>();
-        for (Path directory : Archive.open(run.resolve("../..").normalize()).runsOf(experiment)) {
-            ArchiveOption.readable(directory, RunTable::read, err())
-                    .ifPresent(table -> runs.add(new ListedRun(directory, "", "", table)));
-        }
-        List<History> histories = History.of(runs);
-        if (histories.isEmpty()) {
-            throw new UserError("--by run: found no two runs of " + experiment
-                    + " with the same engine and clock. Run the experiment again.");
-        }
-        terminal().title(runs.get(0).summary().question());
-        histories.forEach(history -> new HistoryScreen(terminal(), history).print(metrics));
-        Path index = run.resolve("../..").resolve(ArchiveReport.FILE).normalize();
-        if (Files.exists(index)) {
-            terminal().println("Report: " + Path.of("").toAbsolutePath().relativize(index));
-        }
+        ExperimentHistory.of(Archive.around(run), Archive.experimentOf(run), err())
+                .print(terminal(), comparison.metrics());
     }
 
     private void show(Run run) {

@@ -9,12 +9,12 @@ import picocli.CommandLine.Mixin;
 
 /** A command that reads or writes the archive, and so has {@code --results}. */
 public abstract class ArchiveCommand extends GlomersCommand {
-    private static final String TESTS = "tests";
+    /** The directory of the archive for what belongs to no run. */
+    public static final String TESTS = "tests";
 
     @Mixin
     protected final ArchiveOption archive = new ArchiveOption();
 
-    /** The directory of the archive for what belongs to no run. */
     protected final Path testsDirectory() {
         return archive.open().folder().resolve(TESTS);
     }
@@ -27,7 +27,7 @@ public abstract class ArchiveCommand extends GlomersCommand {
     }
 
     /** @param partialFailures gets the message about a failed build if other programs of the node can still be tested */
-    protected final NodeBuilds newBuilds(Consumer<String> partialFailures) {
+    public final NodeBuilds newBuilds(Consumer<String> partialFailures) {
         return new NodeBuilds(testsDirectory(), event -> printBuild(event, partialFailures));
     }
 

@@ -1,6 +1,5 @@
 package dev.glomers.runner.cli.common;
 
-import dev.glomers.bench.support.WorkingDirectory;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.IfReadable;
@@ -44,7 +43,7 @@ public final class ArchiveOption {
      * a label.
      */
     public Path run(String name) {
-        return Stream.of(WorkingDirectory.resolve(Path.of(name)), directory.resolve(name))
+        return Stream.of(Path.of(name), directory.resolve(name))
                 .filter(ArchiveOption::isRun)
                 .findFirst()
                 .or(() -> open().runsOf(name).stream().findFirst())

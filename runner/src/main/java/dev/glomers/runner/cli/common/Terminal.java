@@ -11,7 +11,6 @@ import dev.glomers.runner.support.Folding;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -51,20 +50,13 @@ public record Terminal(PrintWriter out, boolean isInteractive, boolean hasColour
 
     /** The terminal of this process. It has colours unless NO_COLOR is set. */
     static Terminal ofProcess(PrintWriter out) {
-        if (out instanceof Unseen || !Consoles.isTerminal()) {
+        if (!Consoles.isTerminal()) {
             return plain(out);
         }
         boolean isPlain =
                 !Objects.requireNonNullElse(System.getenv("NO_COLOR"), "").isEmpty()
                         || "dumb".equals(System.getenv("TERM"));
         return new Terminal(out, true, !isPlain, widthOfProcess());
-    }
-
-    /** The output of a command that nobody sees, and that must therefore ask no question. */
-    public static final class Unseen extends PrintWriter {
-        public Unseen() {
-            super(Writer.nullWriter());
-        }
     }
 
     /** Output to a file or a pipe. */

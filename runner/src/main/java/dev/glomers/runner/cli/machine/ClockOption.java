@@ -33,6 +33,14 @@ public final class ClockOption {
                     + " `auto`, the tests use virtual time where it is available. Default: auto.")
     private Clock clock = Clock.auto;
 
+    Clock wanted() {
+        return clock;
+    }
+
+    void want(Clock wanted) {
+        clock = wanted;
+    }
+
     boolean isReal() {
         return clock == Clock.real;
     }

@@ -2,7 +2,6 @@ package dev.glomers.runner.cli.machine;
 
 import dev.glomers.bench.cli.common.HelpHeading;
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.bench.process.tracer.Handover;
 import dev.glomers.bench.process.tracer.LinuxContainer;
 import dev.glomers.bench.process.tracer.NodeInputs;
 import dev.glomers.bench.process.tracer.TracerProgram;
@@ -108,11 +107,43 @@ public final class EngineChoice {
 
     private final Home home = Home.find();
 
+    /** The values of these options, which a run stores. */
+    public record Settings(
+            Name name,
+            Optional<Path> maelstrom,
+            Optional<String> image,
+            boolean omitsPatch,
+            MemoryOption.Sizes memory,
+            ClockOption.Clock clock) {}
+
+    /** @param command the one that runs now, which a Mac may hand over to its container */
+    public static EngineChoice of(Settings settings, CommandSpec command) {
+        EngineChoice choice = new EngineChoice();
+        choice.name = settings.name();
+        choice.maelstrom = settings.maelstrom().orElse(null);
+        choice.image = settings.image().orElse(null);
+        choice.omitsPatch = settings.omitsPatch();
+        choice.memoryOption.want(settings.memory());
+        choice.clock.want(settings.clock());
+        choice.command = command;
+        return choice;
+    }
+
+    private Settings settings() {
+        return new Settings(
+                name,
+                Optional.ofNullable(maelstrom).map(Path::toAbsolutePath),
+                Optional.ofNullable(image),
+                omitsPatch,
+                memoryOption.wanted(),
+                clock.wanted());
+    }
+
     /**
      * An engine that can run. {@code other} says how to get the other harness instead, if that can run the
      * experiment.
      */
-    public record Chosen(Engine engine, String reason, SupportedCells supported, ClockOption.Choice clock, String other)
+    public record Chosen(Engine engine, String reason, SupportedCells supported, ClockOption.Choice clock, String other, Settings settings)
             implements AutoCloseable {
         /** {@code the simulator 1.1.0, in virtual time. For the real Maelstrom, use --engine maelstrom.} */
         public String describe() {
@@ -203,7 +234,8 @@ public final class EngineChoice {
                 name == Name.auto && engine == bench ? "the default" : "asked for",
                 supported,
                 clock.apply(engine, supported.cells(), home.nodeLauncher(), TracerProgram::ours, problemOfNodes),
-                other(experiment, engine));
+                other(experiment, engine),
+                settings());
     }
 
     /**

@@ -26,6 +26,18 @@ final class MemoryOption {
                     + " Default: the experiment's setting, or else a quarter of the machine's memory.")
     private @Nullable String nodes;
 
+    /** The sizes as the user has written them. */
+    record Sizes(Optional<String> harness, Optional<String> nodes) {}
+
+    Sizes wanted() {
+        return new Sizes(Optional.ofNullable(harness), Optional.ofNullable(nodes));
+    }
+
+    void want(Sizes sizes) {
+        harness = sizes.harness().orElse(null);
+        nodes = sizes.nodes().orElse(null);
+    }
+
     MemoryLimits of(MemoryRequest request, MemoryLimits share) {
         Optional<Long> wantedHarness = harness == null ? request.harness() : parse("--harness-memory", harness);
         Optional<Long> wantedNodes = nodes == null ? request.nodes() : parse("--node-memory", nodes);

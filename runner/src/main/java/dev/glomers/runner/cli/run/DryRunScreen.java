@@ -18,12 +18,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /** What {@code glomers run --dry-run} prints: each test with its command, and how long they will take. */
-record DryRunScreen(Terminal terminal, RunPlan plan, long seed, Path archive) {
+record DryRunScreen(Terminal terminal, NewRun plan, RunOptions options, Path archive) {
     /** @param leftOut a sentence on the tests that the user's node does not get */
     void print(Optional<String> leftOut) {
-        Engine engine = plan.engine();
+        Engine engine = plan.chosen().engine();
         List<Cell> cells = plan.cells();
-        OptionalInt jobs = plan.options().jobs();
+        OptionalInt jobs = options.jobs();
         cells.forEach(cell -> print(cell, engine));
         terminal.println();
         terminal.text(plan.part().describe(plan.chosen()));
@@ -47,10 +47,10 @@ record DryRunScreen(Terminal terminal, RunPlan plan, long seed, Path archive) {
         }
         terminal.println("About " + Timing.show(Timing.estimate(cells, engine, jobs)) + " in all.");
         MachineChecks.warn(engine, cells, archive, terminal);
-        printRaceSearches(cells, plan.options());
+        printRaceSearches(cells);
     }
 
-    private void printRaceSearches(List<Cell> cells, RunOptions options) {
+    private void printRaceSearches(List<Cell> cells) {
         long count = cells.stream()
                 .map(Cell::id)
                 .filter(options.raceTested()::contains)
@@ -73,7 +73,7 @@ record DryRunScreen(Terminal terminal, RunPlan plan, long seed, Path archive) {
         } else {
             terminal.println(id + "about " + Timing.show(Timing.estimate(cell, engine)));
             terminal.println("    " + (engine.isBench() ? "bench " : "maelstrom ")
-                    + Terminal.command(engine.argv(CellTask.of(cell, seed))));
+                    + Terminal.command(engine.argv(CellTask.of(cell, plan.seed()))));
         }
     }
 }

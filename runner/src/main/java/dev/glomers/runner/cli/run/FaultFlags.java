@@ -1,5 +1,11 @@
 package dev.glomers.runner.cli.run;
 
+import java.nio.file.Path;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import static dev.glomers.bench.support.Copy.copy;
+import static dev.glomers.bench.support.Copy.set;
+
 import dev.glomers.bench.input.OptionFlags;
 import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.TestOption;
@@ -7,7 +13,6 @@ import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.PlayedFaults;
 import dev.glomers.runner.archive.Run;
-import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.cli.common.ArchiveOption;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
@@ -30,7 +35,22 @@ final class FaultFlags {
     private @Nullable String source;
 
     /** Present once {@link #applyTo} has read the source. */
-    private Optional<String> origin = Optional.empty();
+    private Optional<Played> played = Optional.empty();
+
+    /**
+     * The run whose faults the tests play.
+     *
+     * @param origin the name of the run in which they first took place
+     */
+    record Played(Path run, String origin) {}
+
+    /** For a repeat that was made from another test, and so has the faults of that one. */
+    static Cell withOwnFaults(Cell repeat, RecordedFaults recorded) {
+        SortedMap<String, String> options = new TreeMap<>(repeat.options());
+        options.remove(TestOption.NEMESIS_SCRIPT.label());
+        return recorded.playedBy(
+                copy(repeat, set(Cell::options).to(options)));
+    }
 
     /** If a cell has played only faults, the commands that reproduce it have {@code --nemesis-script}. */
     Experiment applyTo(Experiment experiment, ArchiveOption archive, CommandSpec command) {
@@ -51,7 +71,7 @@ final class FaultFlags {
                 "--faults-from",
                 source + ", which has none of these tests",
                 "a run of the same experiment");
-        origin = Optional.of(PlayedFaults.origin(run.manifest()));
+        played = Optional.of(new Played(run.directory().toAbsolutePath(), PlayedFaults.origin(run.manifest())));
         return experiment.only(cells.stream().map(recorded::playedBy).toList());
     }
 
@@ -75,11 +95,11 @@ final class FaultFlags {
                 .filter(script -> !script.isEmpty())
                 .toList();
         long withRequests = scripts.stream().filter(PlayedFaults::hasRequests).count();
-        return origin.map(name -> "The faults come from %s in %s of %s with a nemesis, and the requests in %s."
+        return played.map(Played::origin).map(name -> "The faults come from %s in %s of %s with a nemesis, and the requests in %s."
                 .formatted(name, scripts.size(), Plural.of(all, "test"), withRequests));
     }
 
-    RunManifest recordedIn(RunManifest run) {
-        return origin.map(name -> PlayedFaults.withOrigin(run, name)).orElse(run);
+    Optional<Played> played() {
+        return played;
     }
 }

@@ -1,5 +1,10 @@
 package dev.glomers.runner.cli.run;
 
+import dev.glomers.runner.cli.common.CiOption;
+import dev.glomers.runner.run.identity.PlannedRecords;
+import dev.glomers.runner.archive.RecordChanges;
+import dev.glomers.runner.run.RunRecords;
+import dev.glomers.runner.archive.TestList;
 import static dev.glomers.bench.hunt.Hunt.byName;
 
 import dev.glomers.bench.explain.Signature;
@@ -13,13 +18,10 @@ import dev.glomers.runner.archive.HuntManifest.HuntStop;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.HuntScope;
 import dev.glomers.runner.archive.HuntWriter;
-import dev.glomers.runner.archive.Identity;
 import dev.glomers.runner.archive.InjectionFile;
 import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.ReplayRecord;
-import dev.glomers.runner.archive.RunIdentity;
 import dev.glomers.runner.archive.RunManifest;
-import dev.glomers.runner.cli.archive.ReportCommand;
 import dev.glomers.runner.cli.common.BarLine;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.Home;
@@ -43,10 +45,8 @@ import dev.glomers.runner.report.ArchiveReport;
 import dev.glomers.runner.report.hunt.HuntReport;
 import dev.glomers.runner.run.CellTask;
 import dev.glomers.runner.run.NodeBuilds;
-import dev.glomers.runner.run.RunIdentities;
 import dev.glomers.runner.run.RunOptions;
 import dev.glomers.runner.run.Timing;
-import dev.glomers.runner.run.identity.PlannedIdentity;
 import dev.glomers.runner.search.hunt.ControlRun;
 import dev.glomers.runner.search.hunt.FailureNames;
 import dev.glomers.runner.search.hunt.FailureShrinker;
@@ -63,7 +63,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -123,7 +122,7 @@ public final class HuntCommand extends SearchCommand {
     private ShardOption shards = new ShardOption();
 
     @Mixin
-    private ReportCommand.CiOption ci = new ReportCommand.CiOption();
+    private CiOption ci = new CiOption();
 
     @Mixin
     private VerboseOption verbose = new VerboseOption();
@@ -183,8 +182,8 @@ public final class HuntCommand extends SearchCommand {
         RunManifest.Shard shard = shards.of(cells).orElse(null);
         RunManifest run =
                 new NewRun(experiment, shard, chosen, from, "", ProcessArguments.get()).manifest(archive.open());
-        Identity identity = PlannedIdentity.of(run, cells, Map.of());
-        Function<Path, RunIdentities> identities = hunt -> new RunIdentities(hunt, run, engine, new RunOptions());
+        TestList tests = PlannedRecords.listOf(experiment.source(), cells);
+        Function<Path, RunRecords> records = hunt -> new RunRecords(hunt, run, engine, new RunOptions());
         HuntManifest planned = HuntManifest.begun(
                         run, how, seeds, limits.budget().toMillis())
                 .withCpuBudget(limits.isCpuBudget())
@@ -198,11 +197,9 @@ public final class HuntCommand extends SearchCommand {
                 directory -> !isDone(HuntRecord.manifest(directory), planned, limits),
                 directory -> {
                     HuntManifest there = HuntRecord.manifest(directory);
-                    List<String> differences = RunIdentity.differences(directory, there.run(), identity, run, false);
-                    differences.addAll(there.differences(planned));
-                    return differences.isEmpty()
-                            ? identities.apply(directory).check(cells).changes()
-                            : differences;
+                    RecordChanges changes = tests.changesSince(directory, there.run(), run, false);
+                    there.differences(planned).forEach(changes::add);
+                    return changes.isEmpty() ? records.apply(directory).changes(cells) : changes;
                 }));
         RunManifest.Resumption resumption = new RunManifest.Resumption(run.start(), run.argv());
         HuntWriter writer = unfinished
@@ -213,8 +210,8 @@ public final class HuntCommand extends SearchCommand {
             Terminal terminal = terminal();
             Watcher watcher = new Watcher(writer, known, terminal);
             HuntRun huntRun = new HuntRun(engine, cells, limits, part, how, watcher);
-            identity.writeIn(writer.directory(), writer.manifest().run());
-            huntRun.recordIn(identities.apply(writer.directory()));
+            tests.writeIn(writer.directory(), writer.manifest().run());
+            huntRun.recordIn(records.apply(writer.directory()));
             writer.writeChecklist(huntRun.checklist());
             terminal.text("Up to " + Plural.of(huntRun.maxTests(), "test") + ", seeds " + from + " to "
                     + (from + seeds - 1)
@@ -324,7 +321,7 @@ public final class HuntCommand extends SearchCommand {
                 .forEach(event -> terminal().text("Never reached in any test: " + event, Terminal.Style.DOUBTFUL));
         new HuntScreen(terminal(), ended, verbose.isOn()).print(shrinker.causes(), watcher.known.warnings(ended));
         terminal().println("Report: " + HuntReport.write(ended, archive.open()));
-        Path index = ArchiveReport.write(archive.open());
+        Path index = ArchiveReport.update(archive.open());
         if (verbose.isOn()) {
             terminal().println("All runs: " + index);
         }

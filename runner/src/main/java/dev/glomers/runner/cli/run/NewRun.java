@@ -1,10 +1,19 @@
 package dev.glomers.runner.cli.run;
 
+import java.util.ArrayList;
+import dev.glomers.runner.run.ChallengeRaces;
+import java.util.stream.Collectors;
+import java.util.HashSet;
+import dev.glomers.runner.experiment.NodeSetup;
+import dev.glomers.runner.run.identity.PlannedRecords;
+import dev.glomers.runner.archive.PlayedFaults;
+import java.util.Set;
+import dev.glomers.bench.input.StoredSecrets;
+import dev.glomers.runner.archive.TestList;
 import dev.glomers.bench.process.program.ShellSecrets;
 import dev.glomers.bench.support.Version;
 import dev.glomers.bench.support.yaml.Problem;
 import dev.glomers.runner.archive.Archive;
-import dev.glomers.runner.archive.Identity;
 import dev.glomers.runner.archive.RunInputs;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunManifest.Shard;
@@ -15,45 +24,100 @@ import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.run.ImageCommit;
 import dev.glomers.runner.run.Provenance;
-import dev.glomers.runner.run.ReferenceBuilds;
 import dev.glomers.runner.run.RunOptions;
 import dev.glomers.runner.run.SupportedCells;
-import dev.glomers.runner.run.identity.PlannedIdentity;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A run that is about to start. {@code argv} is the command line that runs it again. */
+/**
+ * The tests that a command is about to run, with their engine.
+ *
+ * @param experiment has only the tests of this shard
+ * @param argv the command line that runs them again
+ */
 record NewRun(
         Experiment experiment,
         @Nullable Shard shard,
         EngineChoice.Chosen chosen,
         long seed,
         String label,
-        List<String> argv) {
+        List<String> argv,
+        ResolvedTests.Origin origin) {
+    /** For tests that are those of their experiment. */
+    NewRun(
+            Experiment experiment,
+            @Nullable Shard shard,
+            EngineChoice.Chosen chosen,
+            long seed,
+            String label,
+            List<String> argv) {
+        this(experiment, shard, chosen, seed, label, argv, ResolvedTests.Origin.EXPERIMENT);
+    }
+
     List<Cell> cells() {
         return experiment.cells();
     }
 
-    /** The cells, after those of a shard's {@link ReferenceBuilds}. */
+    List<Cell> cellsOfAllShards() {
+        return shard == null ? cells() : chosen.supported().cells();
+    }
+
+    ShardOption.Part part() {
+        return new ShardOption.Part(cells(), shard);
+    }
+
+    /** All shards must agree on which tests a search for races follows. */
+    RunOptions withRaceTests(RunOptions options) {
+        return options.withRaceTests(ChallengeRaces.chooseCells(experiment.only(cellsOfAllShards()), chosen.engine()));
+    }
+
+    /**
+     * Builds with different variables leave different files, so two shards without a build in common could not show that their
+     * sources were the same. Each shard therefore also makes the first build of each of its nodes, for a test of another shard.
+     */
     List<Cell> cellsToBuild() {
-        List<Cell> references = shard == null
-                ? List.of()
-                : ReferenceBuilds.of(chosen.supported().cells(), cells());
-        return Stream.concat(references.stream(), cells().stream()).toList();
+        if (shard == null) {
+            return cells();
+        }
+        Set<NodeSetup> own = new HashSet<>(NodeSetup.toBuild(cells()));
+        Set<List<Object>> nodes = own.stream().map(NewRun::sourcesOf).collect(Collectors.toCollection(HashSet::new));
+        List<Cell> all = new ArrayList<>();
+        for (Cell cell : cellsOfAllShards()) {
+            for (NodeSetup setup : NodeSetup.toBuild(List.of(cell))) {
+                boolean isFirst = nodes.remove(sourcesOf(setup));
+                // A commit stands for its sources.
+                boolean isOfRevision = setup.build().orElseThrow().revision().isPresent();
+                if (isFirst && !isOfRevision && own.stream().noneMatch(its -> isSameBuild(its, setup))) {
+                    all.add(cell);
+                }
+            }
+        }
+        all.addAll(cells());
+        return all;
     }
 
-    Identity identity(RunManifest manifest, RunOptions options) {
-        return PlannedIdentity.of(
-                manifest, shard == null ? cells() : chosen.supported().cells(), options.flags());
+    private static List<Object> sourcesOf(NodeSetup setup) {
+        return List.of(setup.folder(), setup.build());
     }
 
+    private static boolean isSameBuild(NodeSetup one, NodeSetup other) {
+        return sourcesOf(one).equals(sourcesOf(other)) && one.environment().equals(other.environment());
+    }
+
+    TestList list() {
+        return PlannedRecords.listOf(experiment.source(), cellsOfAllShards());
+    }
+
+    /** Makes the run's directory, with all that is needed to continue the run. */
     RunWriter start(Archive archive, RunManifest manifest, RunOptions options) {
+        TestList list = list();
         RunWriter writer = archive.startRun(manifest);
-        identity(manifest, options).writeIn(writer.directory(), manifest);
+        StoredSecrets.rawCopy(experiment.source(), experiment.file()).ifPresent(writer::writeRawExperiment);
+        ResolvedTests.of(this, options).writeIn(writer);
+        list.writeIn(writer.directory(), manifest);
         return writer;
     }
 
@@ -80,7 +144,7 @@ record NewRun(
         if (!label.isEmpty()) {
             provenance.put("label", label);
         }
-        return new RunManifest(
+        RunManifest manifest = new RunManifest(
                         experiment.name(),
                         archive.runIdAt(experiment.name(), start),
                         experiment.question(),
@@ -99,5 +163,8 @@ record NewRun(
                         null,
                         experiment.warnings().stream().map(Problem::toString).toList())
                 .withClock(chosen.clock().clock());
+        return origin.faults()
+                .map(faults -> PlayedFaults.withOrigin(manifest, faults.origin()))
+                .orElse(manifest);
     }
 }

@@ -1,5 +1,7 @@
 package dev.glomers.runner.cli.run;
 
+import dev.glomers.runner.run.identity.Recorder;
+import dev.glomers.bench.support.ShellWords;
 import dev.glomers.bench.hunt.shrink.ShrinkListener;
 import dev.glomers.bench.hunt.shrink.ShrinkOptions;
 import dev.glomers.bench.hunt.shrink.ShrinkResult;
@@ -22,7 +24,6 @@ import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.summary.Diagnosis;
 import dev.glomers.runner.report.command.NextStep;
 import dev.glomers.runner.run.identity.KnownResults;
-import dev.glomers.runner.run.identity.Question;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -56,10 +57,11 @@ final class QuickShrink implements ShrinkListener {
             return Optional.empty();
         }
         // A reused result keeps these.
-        Question question = Question.of(Reuse.originOf(run, failed), failed.start(), failed.argv());
+        Recorder failure = Recorder.ofFacts(List.of(
+                Reuse.originOf(run, failed), failed.start().toString(), ShellWords.join(failed.argv())));
         try {
             return known.findOrRun(
-                            question,
+                            failure,
                             Diagnosis.class,
                             used -> examine(run, failed, terminal).filter(any -> !isStopped))
                     .map(found -> new Diagnosis(failed.id(), found.scenario(), found.cause()));

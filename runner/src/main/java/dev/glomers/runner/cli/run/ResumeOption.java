@@ -1,7 +1,10 @@
 package dev.glomers.runner.cli.run;
 
+import dev.glomers.runner.archive.Archive;
+import java.util.function.Consumer;
+import dev.glomers.runner.report.format.ProvenanceLines;
+import dev.glomers.runner.archive.RecordChanges;
 import dev.glomers.bench.cli.common.HelpHeading;
-import dev.glomers.runner.archive.Identity;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.cli.selection.ExperimentArgument;
 import dev.glomers.runner.support.UserError;
@@ -22,6 +25,9 @@ final class ResumeOption {
     private static final String NEWEST = "newest";
     private static final String AUTO = "auto";
 
+    /** Nobody expects a command to continue a run after which so many others have come. */
+    private static final int MAX_LATER_RUNS = 20;
+
     @Option(
             names = "--resume",
             paramLabel = "RUN",
@@ -29,7 +35,8 @@ final class ResumeOption {
             parameterConsumer = RunOrNothing.class,
             description = "Resume the unfinished run or hunt RUN, or the newest one of this experiment. Finished"
                     + " tests do not run again, unless their engine had failed or their search for races was cut short. `--resume=auto` starts anew"
-                    + " if there is nothing to resume, which suits schedulers that repeat a command.")
+                    + " if there is nothing to resume, which suits schedulers that repeat a command. Default: the"
+                    + " same command resumes an interrupted run if nothing has changed, but no hunt.")
     private @Nullable String wanted;
 
     /** Takes the next argument as RUN unless it is an option or the experiment. */
@@ -50,17 +57,17 @@ final class ResumeOption {
             List<Path> newestFirst,
             Function<String, Optional<Path>> byName,
             Predicate<Path> isUnfinished,
-            Function<Path, List<String>> differences) {
+            Function<Path, RecordChanges> differences) {
         /** Whether a directory can be read and could be resumed now. */
         boolean isSame(Path directory) {
             return IfReadable.get(() -> differences.apply(directory))
-                    .filter(List::isEmpty)
+                    .filter(RecordChanges::isEmpty)
                     .isPresent();
         }
 
         /** Returns the directory, or throws a {@link UserError} that names its differences. */
         private Path requireSame(Path directory) {
-            List<String> found = differences.apply(directory);
+            RecordChanges found = differences.apply(directory);
             if (!found.isEmpty()) {
                 throw differs(kind, directory, found);
             }
@@ -80,10 +87,57 @@ final class ResumeOption {
         }
     }
 
-    static UserError differs(String kind, Path directory, List<String> differences) {
-        return new UserError("--resume: found " + directory + ", which began with something else\n    "
-                + Identity.lines(differences)
-                + "\n    undo the change, or start a new " + kind + " without --resume");
+    static UserError differs(String kind, Path directory, RecordChanges changes) {
+        boolean isUnknown = changes.hasGaps() || changes.lacksRawFiles();
+        return new UserError("--resume: found " + directory
+                + (isUnknown ? ", which may have begun with something else" : ", which began with something else")
+                + "\n    " + changes.text() + "\n    "
+                + (isUnknown ? "" : "undo the change, or ") + "start a new " + kind + " without --resume");
+    }
+
+    /** The newest run with the same tests and label, if it is unfinished and nothing has changed. Older ones don't matter any more. */
+    static Optional<Path> interruptedRun(RunSession session, Archive archive, Consumer<String> remarks) {
+        String label = ProvenanceLines.label(session.manifest().provenance());
+        Optional<Path> newest = archive.runsOf(session.manifest().experiment()).stream()
+                .limit(MAX_LATER_RUNS)
+                .filter(run -> IfReadable.get(() -> session.changesOfList(run, false).isEmpty()).orElse(false))
+                .filter(run -> !Archive.isBeingWritten(run))
+                .findFirst()
+                .filter(ResumeOption::isUnfinished)
+                .filter(run -> label.equals(ProvenanceLines.label(Archive.manifest(run).provenance())));
+        if (newest.isEmpty()) {
+            return newest;
+        }
+        RecordChanges changes = session.changesSince(newest.get(), false);
+        if (changes.isEmpty()) {
+            return newest;
+        }
+        remarks.accept(newest.get() + " is unfinished, but cannot go on: " + changes.lines().get(0));
+        return Optional.empty();
+    }
+
+    private static boolean isUnfinished(Path run) {
+        return Archive.isUnfinished(run, Archive.manifest(run));
+    }
+
+    /** @param addsRepeats whether the command line has {@code --repeats}, with which a finished run can go on too */
+    Optional<Path> chooseRun(RunSession session, Archive archive, boolean addsRepeats) {
+        int planned = session.manifest().plan().size();
+        Optional<Path> growing = meant(runs(session, archive, Optional.empty()))
+                .filter(run -> addsRepeats)
+                .filter(run -> IfReadable.get(() -> Archive.manifest(run).plan().size() < planned).orElse(false));
+        return choose(runs(session, archive, growing));
+    }
+
+    private static Candidates runs(RunSession session, Archive archive, Optional<Path> growing) {
+        String experiment = session.manifest().experiment();
+        return new Candidates(
+                "run",
+                experiment,
+                archive.runsOf(experiment),
+                archive::run,
+                run -> growing.equals(Optional.of(run)) || isUnfinished(run),
+                run -> session.changesSince(run, growing.equals(Optional.of(run))));
     }
 
     boolean isGiven() {
@@ -96,7 +150,7 @@ final class ResumeOption {
     }
 
     /** The run that is named or the newest, finished or not. A scheduler's {@code auto} means none in particular. */
-    Optional<Path> meant(Candidates candidates) {
+    private Optional<Path> meant(Candidates candidates) {
         return NEWEST.equals(wanted) ? candidates.newestFirst().stream().findFirst() : name().flatMap(candidates::find);
     }
 

@@ -1,5 +1,9 @@
 package dev.glomers.runner.cli.run;
 
+import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.run.CellTask;
+import dev.glomers.runner.engine.Engine;
+import java.util.List;
 import dev.glomers.bench.process.SearchBudget;
 import dev.glomers.runner.run.RunOptions;
 import dev.glomers.runner.support.UserError;
@@ -67,6 +71,18 @@ final class RunFlags {
                 .withFailFast(isFailFast)
                 .withTwice(runsTwice)
                 .withRaceBudget(Optional.ofNullable(raceBudget).map(RunFlags::parseRaceBudget));
+    }
+
+    /** @throws UserError if a flag cannot apply to these tests */
+    void check(List<Cell> cells, Engine engine) {
+        for (Cell cell : cells) {
+            if (runsTwice && !CellTask.isRepeatable(cell, engine)) {
+                throw new UserError(
+                        "--twice: found that the test " + cell.id() + " runs on the real clock with the engine "
+                                + engine.name() + ", where two runs always differ; expected virtual time"
+                                + "\n    pass --clock virtual, which says why if virtual time is not available, or leave out --twice");
+            }
+        }
     }
 
     private static SearchBudget parseRaceBudget(String text) {

@@ -1,30 +1,25 @@
 package dev.glomers.runner.cli.run;
 
-import dev.glomers.runner.cli.machine.EngineChoice;
 import dev.glomers.runner.cli.selection.ChosenNodes;
-import dev.glomers.runner.engine.Engine;
-import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.cli.machine.EngineChoice;
 import dev.glomers.runner.experiment.Experiment;
+import dev.glomers.runner.cli.common.GlomersCommand;
 import dev.glomers.runner.run.RunOptions;
-import java.util.List;
 
 /**
- * What {@code glomers run} has decided before its first test.
+ * What the flags of {@code glomers run} have made of an experiment, before an engine is chosen.
  *
- * @param experiment has the chosen tests of all shards
- * @param part the tests of this shard
+ * @param written the experiment as its file has it
+ * @param tests has the chosen tests of all shards
  */
-record RunPlan(
-        Experiment experiment,
-        ChosenNodes nodes,
-        EngineChoice.Chosen chosen,
-        ShardOption.Part part,
-        RunOptions options) {
-    Engine engine() {
-        return chosen.engine();
+record RunPlan(Experiment written, Experiment tests, ChosenNodes nodes, OverrideFlags overrides, RunOptions options) {
+    /** @param build the script of {@code --build}; may be empty */
+    RunPlan at(String revision, String build) {
+        return new RunPlan(written, TestChoice.at(revision, tests, build), nodes, overrides, options);
     }
 
-    List<Cell> cells() {
-        return part.cells();
+    /** The tests that the engine supports. The command warns of the keys and flags that have no effect on them. */
+    Experiment supportedBy(EngineChoice.Chosen chosen, GlomersCommand command) {
+        return new IdleInput(command, nodes.own().experiment().cells(), overrides.options()).namedIn(tests, chosen);
     }
 }

@@ -1,5 +1,7 @@
 package dev.glomers.runner.cli.run;
 
+import java.util.HashSet;
+import java.util.Set;
 import dev.glomers.bench.process.SearchBudget;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.checkers.text.Plural;
@@ -28,6 +30,9 @@ import java.util.function.Supplier;
 final class TextProgress implements ProgressOption.Progress {
     private static final int BAR_COLUMNS = 16;
 
+    /** A new seed, for example, is another change in each test. The run's log has them all. */
+    private static final int MAX_CHANGES = 5;
+
     private final Terminal terminal;
     private final TimeLeft left;
     private final boolean isVerbose;
@@ -38,6 +43,9 @@ final class TextProgress implements ProgressOption.Progress {
     private final Map<String, String> running = new LinkedHashMap<>();
     /** The seconds that a test took without its search for races, by its id. */
     private final Map<String, Double> raceSearches = new TreeMap<>();
+
+    /** Those that have been named as the reason why a test runs again. */
+    private final Set<String> changes = new HashSet<>();
 
     private int done;
     private int missed;
@@ -74,6 +82,7 @@ final class TextProgress implements ProgressOption.Progress {
             }
         } else if (event instanceof RunEvent.CellBegan test) {
             running.put(test.cell(), test.shown());
+            sayWhyAgain(test);
             detail(test.shown() + ": " + ShellWords.join(test.argv()));
             detail(test.shown() + ": files in " + test.folder());
         } else if (event instanceof RunEvent.CellRunning test) {
@@ -88,6 +97,13 @@ final class TextProgress implements ProgressOption.Progress {
                     .formatted(search.shown(), Timing.show(search.durationS())));
         } else if (event instanceof CellEnded test) {
             ended(test);
+        }
+    }
+
+    /** One change usually makes many tests run again, so only the first of them gets a line. */
+    private void sayWhyAgain(RunEvent.CellBegan test) {
+        if (changes.size() < MAX_CHANGES && !test.changes().isEmpty() && changes.add(test.changes().get(0))) {
+            test.whyAgain().ifPresent(text -> line.printAbove(() -> System.err.println(Terminal.printable(text))));
         }
     }
 

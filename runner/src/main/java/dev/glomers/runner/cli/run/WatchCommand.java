@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.run;
 
+import java.util.Optional;
 import dev.glomers.bench.session.output.StoreDetail;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.cli.common.ArchiveCommand;
@@ -132,7 +133,7 @@ public final class WatchCommand extends ArchiveCommand {
         List<String> argv = new ArrayList<>(List.of("run", experiment.toString()));
         nodes.forEach(text -> argv.addAll(List.of("--node", text)));
         argv.addAll(options(OWN));
-        return new NewRun(own, null, same, seed, "", argv);
+        return new NewRun(own, null, same, seed, "", argv, ResolvedTests.Origin.of(node, read, own.cells(), Optional.empty()));
     }
 
     private Experiment cells(OwnNodes withNodes) {

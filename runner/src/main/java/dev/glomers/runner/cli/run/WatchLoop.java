@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.run;
 
+import dev.glomers.runner.run.EarlierTests;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.process.tracer.Handover;
 import dev.glomers.bench.support.RunScope;
@@ -12,7 +13,6 @@ import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.report.ArchiveReport;
 import dev.glomers.runner.report.Reports;
 import dev.glomers.runner.run.ExperimentRun;
-import dev.glomers.runner.run.LastResults;
 import dev.glomers.runner.run.NodeBuilds;
 import dev.glomers.runner.run.RunEvent;
 import dev.glomers.runner.run.RunEvent.CellEnded;
@@ -91,7 +91,7 @@ final class WatchLoop {
         }
         if (unfinished != null) {
             Reports.write(Archive.read(unfinished));
-            ArchiveReport.write(archive);
+            ArchiveReport.update(archive);
         }
     }
 
@@ -163,8 +163,8 @@ final class WatchLoop {
     private void test(NewRun planned) {
         RunManifest manifest = planned.manifest(archive);
         if (newest == null) {
-            failed.addAll(LastResults.of(archive, manifest.experiment(), planned.cells())
-                    .failed());
+            EarlierTests earlier = new EarlierTests(archive, manifest.experiment());
+            planned.cells().stream().filter(earlier::hasFailed).forEach(cell -> failed.add(cell.id()));
         }
         List<Cell> cells = planned.cells().stream()
                 .sorted(Comparator.comparing(cell -> !failed.contains(cell.id())))
@@ -198,7 +198,7 @@ final class WatchLoop {
                     archive.remove(newest);
                 }
                 newest = archived.directory();
-                screen.end(archived, ArchiveReport.write(archive));
+                screen.end(archived, ArchiveReport.update(archive));
             } else if (screen.hasFailures()) {
                 unfinished = archived.directory();
             } else {

@@ -35,7 +35,7 @@ final class TimeLeftTest {
         TimeLeft hours = new TimeLeft(Map.of("a", ofSeconds(1)), ofSeconds(7259));
         try (TextProgress progress = new TextProgress(terminal, hours, false, List.of())) {
             String before = progress.status();
-            progress.accept(new RunEvent.CellBegan("a".repeat(70), "a", "", List.of()));
+            progress.accept(new RunEvent.CellBegan("a".repeat(70), "a", "", List.of(), List.of()));
 
             assertEquals("│                │ 0/1 test, about 2 h 0 min left", before);
             assertEquals(before + "; " + "a".repeat(70), progress.status());

@@ -2,7 +2,9 @@ package dev.glomers.bench.support.json;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import tools.jackson.databind.node.StringNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,6 +57,9 @@ public final class RecordReader {
         } else if (type == long.class || type == Long.class) {
             require(json.isIntegralNumber() && json.canConvertToLong(), "a whole number");
             return json.longValue();
+        } else if (type == double.class) {
+            require(json.isNumber(), "a number");
+            return json.doubleValue();
         } else if (type == Duration.class) {
             return Duration.ofMillis(naturalNumber());
         } else if (type.isEnum()) {
@@ -64,8 +69,12 @@ public final class RecordReader {
         }
         require(json.isObject(), "an object");
         if (type == Map.class || type == SortedMap.class) {
-            Map<String, Object> entries = type == Map.class ? new LinkedHashMap<>() : new TreeMap<>();
-            json.propertyNames().forEach(name -> entries.put(name, child(name).as(Property.contentOf(generic))));
+            Type keys = ((ParameterizedType) generic).getActualTypeArguments()[0];
+            Map<Object, Object> entries = type == Map.class ? new LinkedHashMap<>() : new TreeMap<>();
+            for (String name : json.propertyNames()) {
+                Object read = keys == String.class ? name : new RecordReader(StringNode.valueOf(name), key).as(keys);
+                entries.put(read, child(name).as(Property.contentOf(generic)));
+            }
             return entries;
         }
         Class<?> record =

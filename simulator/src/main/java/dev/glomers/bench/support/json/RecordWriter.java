@@ -11,6 +11,7 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.DoubleNode;
 import tools.jackson.databind.node.LongNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
@@ -56,6 +57,8 @@ public final class RecordWriter {
             return BooleanNode.valueOf(bool);
         } else if (value instanceof Integer || value instanceof Long) {
             return LongNode.valueOf(((Number) value).longValue());
+        } else if (value instanceof Double number) {
+            return DoubleNode.valueOf(number);
         } else if (value instanceof Duration duration) {
             return LongNode.valueOf(duration.toMillis());
         } else if (value instanceof Enum<?> constant) {
@@ -66,7 +69,7 @@ public final class RecordWriter {
             return array;
         } else if (value instanceof Map<?, ?> entries) {
             ObjectNode object = Json.object();
-            entries.forEach((key, content) -> object.set((String) key, toJson(content)));
+            entries.forEach((key, content) -> object.set(toJson(key).stringValue(), toJson(content)));
             return object;
         }
         return write((Record) value);

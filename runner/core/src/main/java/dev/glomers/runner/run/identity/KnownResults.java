@@ -1,25 +1,23 @@
 package dev.glomers.runner.run.identity;
 
+import dev.glomers.runner.archive.TestRecord;
 import dev.glomers.bench.process.cache.UsedFiles;
 import dev.glomers.checkers.Lazy;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.KnownFiles;
 import dev.glomers.runner.programs.choice.Probe;
 import dev.glomers.runner.programs.choice.ProbeMemory;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /**
- * The answers to {@link Question}s that an archive has. An answer holds while each file that its nodes have used is in the same
- * state, as in the direct mode of ccache. Tests, probes and searches all ask here. Thread-safe.
+ * The results that an archive has, by the keys of their records. An answer holds while each file that its nodes have used is in the
+ * same state, as in the direct mode of ccache. Tests, probes and searches all ask here. Thread-safe.
  */
 public final class KnownResults {
     /** Knows nothing, and keeps nothing. */
@@ -29,7 +27,6 @@ public final class KnownResults {
     private final boolean isFresh;
     private final Supplier<String> installation;
     private final Supplier<String> forProcesses = new Lazy<>(Installation::describeForProcesses);
-    private final FileStates states = new FileStates();
 
     private KnownResults(Optional<KnownFiles> files, boolean isFresh, List<Path> jars) {
         this.files = files;
@@ -60,54 +57,40 @@ public final class KnownResults {
     public record Known<T>(T value, List<Path> inputs) {}
 
     /** The answers that still hold, the newest first. Call this before the nodes run. */
-    public <T extends Record> Stream<Known<T>> find(Question question, Class<T> type) {
+    public <T extends Record> Stream<Known<T>> find(Recorder test, Class<T> type) {
         if (files.isEmpty()) {
             return Stream.empty();
         }
-        String name = nameOf(question, type);
+        Recorder asked = test.forAnyExperiment();
+        String name = nameOf(asked, type);
         return (isFresh ? List.<KnownFiles.Answer>of() : files.get().answers(name))
                 .stream()
-                        .filter(answer -> holds(question, answer))
-                        .flatMap(answer -> answer.as(type).stream()
-                                .map(value -> new Known<>(
-                                        value,
-                                        answer.inputs().keySet().stream()
-                                                .map(question::pathOf)
-                                                .toList())));
+                        .filter(answer -> asked.changesSince(answer.inputs()).isEmpty())
+                        .flatMap(answer ->
+                                answer.as(type).stream().map(value -> new Known<>(value, asked.pathsOf(answer.inputs()))));
     }
 
-    private boolean holds(Question question, KnownFiles.Answer answer) {
-        try {
-            return answer.inputs().entrySet().stream()
-                    .allMatch(input -> states.onThisMachine(question.pathOf(input.getKey()))
-                            .equals(input.getValue()));
-        } catch (InvalidPathException e) {
-            return false;
-        }
-    }
-
-    /**
-     * Keeps an answer, unless one of its inputs has changed while it was found.
-     *
-     * @param start when the nodes began, or when the inputs of a known answer began to be checked
-     */
-    public void add(Question question, Known<? extends Record> answer, Instant start) {
-        if (files.isEmpty()) {
+    /** Keeps an answer, unless its record has a gap, or one of its inputs has changed while it was found. */
+    public void add(Recorder test, Recorder.Inputs inputs, Record answer) {
+        if (files.isEmpty() || !inputs.gaps().isEmpty()) {
             return;
         }
-        SortedMap<String, String> inputs = new TreeMap<>();
-        answer.inputs().forEach(input -> inputs.put(question.nameOf(input), states.onThisMachine(input)));
+        Recorder asked = test.forAnyExperiment();
+        TestRecord record = asked.recordOf(inputs);
         // Only a check after the reading shows that these are the states that the nodes have seen.
-        if (answer.inputs().stream().noneMatch(input -> FileStates.mayHaveChangedSince(input, start))) {
-            files.get().add(nameOf(question, answer.value().getClass()), KnownFiles.Answer.of(inputs, answer.value()));
+        if (inputs.paths().stream().noneMatch(input -> FileStates.mayHaveChangedSince(input, inputs.start()))) {
+            files.get().add(nameOf(asked, answer.getClass()), KnownFiles.Answer.of(record, answer));
         }
     }
 
-    private String nameOf(Question question, Class<?> type) {
+    /** Each installation of Glomers has its own answers, since they are Java's records. */
+    private String nameOf(Recorder test, Class<?> type) {
         return DigestUtils.sha256Hex(String.join(
                 "\0",
-                question.and(type.getName(), installation.get(), question.hasProcesses() ? forProcesses.get() : "")
-                        .facts()));
+                test.planned().key(),
+                type.getName(),
+                installation.get(),
+                test.hasProcesses() ? forProcesses.get() : ""));
     }
 
     /** Finds an answer that leaves no files. */
@@ -120,17 +103,18 @@ public final class KnownResults {
     }
 
     /** The known answer, or else that of the work, which is then kept. */
-    public <T extends Record> Optional<T> findOrRun(Question question, Class<T> type, Work<T> work)
+    public <T extends Record> Optional<T> findOrRun(Recorder test, Class<T> type, Work<T> work)
             throws InterruptedException {
-        Optional<T> known = find(question, type).findFirst().map(Known::value);
+        Optional<T> known = find(test, type).findFirst().map(Known::value);
         if (known.isPresent()) {
             return known;
         }
         UsedFiles used = new UsedFiles();
         Instant start = Instant.now();
         Optional<T> found = work.run(used);
-        found.ifPresent(value -> question.inputs(used, Optional.empty())
-                .ifPresent(inputs -> add(question, new Known<>(value, inputs), start)));
+        if (found.isPresent() && !used.dependsOnChance()) {
+            add(test, test.inputs(used, start, Optional.empty()), found.get());
+        }
         return found;
     }
 
@@ -140,6 +124,6 @@ public final class KnownResults {
             return ProbeMemory.NONE;
         }
         return (program, request, probe) -> findOrRun(
-                Question.ofProbe(program, checkout).and(request), Probe.class, used -> probe.run(Optional.of(used)));
+                Recorder.ofProbe(program, request, checkout), Probe.class, used -> probe.run(Optional.of(used)));
     }
 }

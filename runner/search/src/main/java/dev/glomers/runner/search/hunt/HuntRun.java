@@ -1,5 +1,6 @@
 package dev.glomers.runner.search.hunt;
 
+import dev.glomers.runner.run.RunRecords;
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.process.SearchBudget;
@@ -15,7 +16,6 @@ import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.InjectionFile;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
-import dev.glomers.runner.run.RunIdentities;
 import dev.glomers.runner.run.TestPool;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -163,8 +163,8 @@ public final class HuntRun {
     }
 
     /** See {@link TestPool#recordIn}. */
-    public void recordIn(RunIdentities identities) {
-        pool.recordIn(identities);
+    public void recordIn(RunRecords records) {
+        pool.recordIn(records);
     }
 
     /**

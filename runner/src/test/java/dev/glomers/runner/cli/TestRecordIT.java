@@ -1,5 +1,7 @@
 package dev.glomers.runner.cli;
 
+import dev.glomers.runner.experiment.Git;
+import dev.glomers.runner.archive.TestRecord;
 import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -7,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.archive.Archive;
-import dev.glomers.runner.archive.Identity;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.Schemas;
 import dev.glomers.runner.cli.common.ProcessArguments;
@@ -30,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Resuming, adding repeats and merging go by what each test has depended on. */
-final class IdentityIT {
+final class TestRecordIT {
     /** Only a node with peers imports its module, and only that node lists and reads files. */
     private static final String NODE = """
             #!/usr/bin/env -S python3 -B
@@ -152,7 +153,8 @@ final class IdentityIT {
         write("data/other.txt", "3\n");
         assertGrows();
         Path test = Archive.cellFolder(newest().directory(), "node-count=2");
-        assertEquals(List.of(), Identity.in(test).orElseThrow().unseen());
+        assertEquals(List.of(), TestRecord.in(test).orElseThrow().gaps());
+        assertEquals(List.of(), Schemas.complaints("tests", newest().directory().resolve("tests.json")));
         assertEquals(List.of(), Schemas.complaints("identity", test.resolve("identity.json")));
     }
 
@@ -203,18 +205,57 @@ final class IdentityIT {
     }
 
     @Test
-    void onTheRealClockTheRecordSaysThatItHasOnlyTheFilesNearTheProgram() throws IOException {
+    void whatCannotBeRecordedIsNeitherResumedNorMerged() throws IOException {
+        String gap = TestRecord.Gap.UNWATCHED_NODES.reason();
         run(0, "--clock=real", "--only=node-count=1");
-        String directory = newest().directory().toString();
-        assertFalse(Identity.in(Archive.cellFolder(newest().directory(), "node-count=1"))
-                .orElseThrow()
-                .unseen()
-                .isEmpty());
+        Printed resumed = glomers(2, "run", "--resume", newest().directory().toString(), "--repeats=2");
+        assertTrue(resumed.err().contains(gap), resumed::toString);
+
+        Printed merged = glomers(2, "merge", shard(project, "1/2", "--clock=real"), shard(project, "2/2", "--clock=real"));
+        assertTrue(merged.err().contains(gap), merged::toString);
+    }
+
+    @Test
+    @Tag("short")
+    void aRevisionGetsNoRepeatsIfItsBuildMakesAnotherProgram() throws IOException {
+        needs(Need.GIT);
+        Path library = Files.writeString(folder.resolve("library.txt"), "# first\n");
+        String node = "{git: HEAD, build: 'cat node.py %s >built && chmod +x built', command: [./built]}";
+        write("echo.yaml", EXPERIMENT.formatted(node.formatted(library)));
+        for (String line : List.of("init -q", "add .", "-c user.name=a -c user.email=a@example.invalid commit -qm a")) {
+            assertTrue(Git.ask(project, line.split(" ")).isPresent(), line);
+        }
+        run(0);
+
+        Files.writeString(library, "# second\n");
+        assertRefused("the revision's built has changed");
+
+        Files.writeString(library, "# first\n");
+        assertGrows();
+    }
+
+    @Test
+    @Tag("short")
+    void aTestThatRunsAgainSaysWhatHasChanged() throws IOException {
+        run(0);
         write("settings.py", "COPIES = 9\n");
+        run(0);
 
-        Printed printed = glomers(2, "run", "--resume", directory, "--repeats=2");
+        List<String> reasons = Files.readAllLines(newest().directory().resolve("run.log")).stream()
+                .filter(line -> line.contains("runs again"))
+                .map(line -> line.substring(line.lastIndexOf("; ") + 2))
+                .toList();
+        assertEquals(List.of("node-count=2 runs again: ./settings.py has changed."), reasons);
+    }
 
-        assertTrue(printed.err().contains("./settings.py has changed"), printed::toString);
+    @Test
+    void aRunGoesOnFromItsStoredTestsAfterItsExperimentWasEdited() throws IOException {
+        run(0, "--rate=7", "--quick");
+        write("echo.yaml", EXPERIMENT.formatted("echo").replace("[1, 2]", "[3]"));
+
+        assertGrows();
+
+        assertTrue(newest().cells().stream().allMatch(cell -> "7".equals(cell.parameters().get("rate"))));
     }
 
     @Test

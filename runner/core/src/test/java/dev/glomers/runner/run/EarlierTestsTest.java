@@ -1,5 +1,6 @@
 package dev.glomers.runner.run;
 
+import java.util.stream.Collectors;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.glomers.runner.archive.Archive;
@@ -19,7 +20,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class LastResultsTest {
+final class EarlierTestsTest {
     @TempDir
     private Path folder = Path.of("");
 
@@ -46,6 +47,11 @@ final class LastResultsTest {
                 .toList();
     }
 
+    private static Set<String> failed(Archive archive, String experiment, List<Cell> cells) {
+        EarlierTests earlier = new EarlierTests(archive, experiment);
+        return cells.stream().filter(earlier::hasFailed).map(Cell::id).collect(Collectors.toSet());
+    }
+
     @Test
     void whatDidNotPassLastTimeIsFound() {
         Archive archive = Archive.open(folder);
@@ -57,8 +63,8 @@ final class LastResultsTest {
                         || cell.expectations().stream().anyMatch(each -> !each.met()))
                 .forEach(cell -> expected.add(cell.id()));
         assertEquals(4, expected.size());
-        assertEquals(expected, LastResults.of(archive, "broadcast", cells(run)).failed());
-        assertEquals(Set.of(), LastResults.of(archive, "other", cells(run)).failed());
+        assertEquals(expected, failed(archive, "broadcast", cells(run)));
+        assertEquals(Set.of(), failed(archive, "other", cells(run)));
     }
 
     @Test
@@ -89,6 +95,6 @@ final class LastResultsTest {
                             Optional.empty());
                 })
                 .toList();
-        assertEquals(Set.of(), LastResults.of(archive, "broadcast", others).failed());
+        assertEquals(Set.of(), failed(archive, "broadcast", others));
     }
 }

@@ -1,0 +1,52 @@
+package dev.glomers.runner.report;
+
+import dev.glomers.runner.archive.Archive;
+import org.apache.commons.codec.digest.DigestUtils;
+import dev.glomers.runner.archive.KnownFiles;
+import java.util.List;
+import java.util.Optional;
+import java.nio.file.Path;
+import dev.glomers.runner.report.format.StatusMark;
+import dev.glomers.bench.support.Version;
+
+/**
+ * The part of the index for one experiment. The archive keeps it, so that a run need not read all earlier ones.
+ *
+ * @param stamp changes whenever a run or a hunt of the experiment does
+ * @param rank a lower one comes first on the page
+ * @param problems the runs that could not be read
+ */
+public record RenderedSection(
+        String name, String stamp, String html, StatusMark mark, long rank, List<String> problems, RenderedHistory history) {
+    /**
+     * The steps and the charts of the experiment, which are what takes long.
+     *
+     * @param runs how many runs they cover, beginning with the oldest
+     * @param stamp that of these runs
+     * @param leading the ids of those among them from which the section takes its answers
+     */
+    public record RenderedHistory(int runs, String stamp, String html, List<String> leading) {}
+
+    static Optional<RenderedSection> keptIn(Archive archive, String name) {
+        return new KnownFiles(archive).kept(keyOf(name), RenderedSection.class);
+    }
+
+    void keepIn(Archive archive) {
+        new KnownFiles(archive).keep(keyOf(name), this);
+    }
+
+    private static String keyOf(String name) {
+        return DigestUtils.sha256Hex("index of " + name + " by " + Version.withCommit());
+    }
+
+    /** Glomers replaces the files of a run by renaming new ones, which changes the time of the directory. It only appends to tables. */
+    static List<String> stampsOf(List<Path> directories) {
+        return directories.stream()
+                .map(directory -> directory.getFileName() + " " + directory.toFile().lastModified() + " " + Archive.stamp(directory))
+                .toList();
+    }
+
+    static String joined(List<String> stamps) {
+        return DigestUtils.sha256Hex(String.join("\n", stamps));
+    }
+}

@@ -1,0 +1,44 @@
+package dev.glomers.runner.cli.summary;
+
+import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.cli.common.ArchiveOption;
+import dev.glomers.runner.report.ArchiveReport;
+import java.util.ArrayList;
+import java.nio.file.Files;
+import java.util.List;
+import dev.glomers.runner.report.index.ListedRun;
+import dev.glomers.runner.archive.Metric;
+import java.nio.file.Path;
+import java.io.PrintWriter;
+import dev.glomers.runner.archive.RunTable;
+import dev.glomers.runner.cli.common.Terminal;
+import dev.glomers.runner.support.UserError;
+import dev.glomers.runner.report.index.History;
+
+/** All runs of an experiment, as the terminal shows their histories. */
+public record ExperimentHistory(Archive archive, String experiment, List<ListedRun> runs) {
+    /** @param err gets a warning for each run that cannot be read */
+    public static ExperimentHistory of(Archive archive, String experiment, PrintWriter err) {
+        List<ListedRun> runs = new ArrayList<>();
+        for (Path directory : archive.runsOf(experiment)) {
+            ArchiveOption.readable(directory, RunTable::read, err)
+                    .ifPresent(table -> runs.add(new ListedRun(directory, "", "", table)));
+        }
+        return new ExperimentHistory(archive, experiment, runs);
+    }
+
+    /** @param metrics empty for those of the experiment's report */
+    public void print(Terminal terminal, List<Metric> metrics) {
+        List<History> histories = History.of(runs);
+        if (histories.isEmpty()) {
+            throw new UserError("--by run: found no two runs of " + experiment
+                    + " with the same engine and clock. Run the experiment again.");
+        }
+        terminal.title(runs.get(0).summary().question());
+        histories.forEach(history -> new HistoryScreen(terminal, history).print(metrics));
+        Path index = archive.folder().resolve(ArchiveReport.FILE).toAbsolutePath().normalize();
+        if (Files.exists(index)) {
+            terminal.println("Report: " + Path.of("").toAbsolutePath().relativize(index));
+        }
+    }
+}
