@@ -82,7 +82,7 @@ final class RecordsOfShellsIT {
 
         String refusal = shell(2, "DELAY_MS=251 \"$GLOMERS\" run --resume results/echo/2* --repeats 4");
 
-        assertTrue(refusal.contains("DELAY_MS has changed") || refusal.contains("a secret"), refusal);
+        assertTrue(refusal.contains("has changed"), refusal);
     }
 
     @Test

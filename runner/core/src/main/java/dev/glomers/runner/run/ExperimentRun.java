@@ -1,5 +1,6 @@
 package dev.glomers.runner.run;
 
+import java.nio.file.Path;
 import java.util.concurrent.ConcurrentHashMap;
 import dev.glomers.runner.archive.TestList;
 import dev.glomers.bench.process.os.ProcessCpu;
@@ -144,6 +145,11 @@ public final class ExperimentRun {
         Map<Boolean, List<Cell>> byNews =
                 cells.stream().collect(Collectors.partitioningBy(cell -> tests.add(CellTask.sameness(cell))));
         return List.of(byNews.getOrDefault(true, List.of()), byNews.getOrDefault(false, List.of()));
+    }
+
+    /** The paths on which the tests that have ended depend. */
+    public Set<Path> usedFiles() {
+        return records.paths();
     }
 
     /** Kills the running cells, and starts no others. Returns at once. */

@@ -2,7 +2,6 @@ package dev.glomers.runner.run;
 
 import java.util.Map;
 import dev.glomers.runner.run.identity.Recorder;
-import dev.glomers.runner.archive.TestRecord;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
@@ -42,9 +41,9 @@ record RunContext(
 
     /** Writes the record of a test that has ended. Returns its result, with a warning if the node was edited during the run. */
     CellRecord writeRecord(Cell cell, Recorder.Inputs inputs, CellRecord result) {
-        TestRecord record = recorded(cell).recorder().recordOf(inputs);
+        Recorder recorder = recorded(cell).recorder();
         begun.remove(cell.id());
-        return records.write(cell, record).map(result::withWarning).orElse(result);
+        return records.write(cell, recorder, inputs).map(result::withWarning).orElse(result);
     }
 
     /** The cell's directory in the archive, which need not exist yet. */

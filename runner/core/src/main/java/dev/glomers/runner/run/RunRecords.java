@@ -34,6 +34,8 @@ public final class RunRecords {
     /** By the build and the name of each file, its content in the first test that has used it. */
     private final Map<List<Object>, String> firstContents = new ConcurrentHashMap<>();
 
+    private final Set<Path> paths = ConcurrentHashMap.newKeySet();
+
     /** By the id of each configuration of a hunt, how its tests have used each path so far. */
     private final Map<String, Set<Object>> recordedUses = new HashMap<>();
 
@@ -86,6 +88,17 @@ public final class RunRecords {
         return changed.stream()
                 .findFirst()
                 .map(name -> CellWarning.note(name + " has changed during the run, so its tests had different nodes."));
+    }
+
+    /** Completes and writes the record of a test that has ended. Returns the same warning. */
+    Optional<CellWarning> write(Cell cell, Recorder recorder, Recorder.Inputs inputs) {
+        paths.addAll(inputs.paths());
+        return write(cell, recorder.recordOf(inputs));
+    }
+
+    /** The inputs of all tests that have ended. */
+    Set<Path> paths() {
+        return Set.copyOf(paths);
     }
 
     /** The record of a test that has not run. For a node that was built, it has the files near its program. */

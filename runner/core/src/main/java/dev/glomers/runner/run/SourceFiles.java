@@ -1,6 +1,8 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.runner.support.SystemFiles;
 import dev.glomers.checkers.text.Plural;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +22,7 @@ import java.util.zip.CRC32;
 
 /**
  * All text files in a node's directory, or only its executable, to notice when somebody saves one. Those of tools don't
- * count.
+ * count. Between two rounds of tests, the files that their records name count too.
  */
 public final class SourceFiles {
     private static final Set<String> OUTPUTS = Set.of(
@@ -33,6 +35,9 @@ public final class SourceFiles {
     private final Set<Path> skipped;
     private final Set<Path> executables;
     private Map<Path, Content> known = Map.of();
+
+    /** The size and the time of each file that the last tests have used, wherever it is. */
+    private final Map<Path, String> used = new TreeMap<>();
 
     private record Content(long modified, long size, boolean counts, long checksum) {}
 
@@ -76,8 +81,21 @@ public final class SourceFiles {
                 + directories.stream().map(Path::toString).collect(Collectors.joining(", ")) + others + ".";
     }
 
+    /** Also watches these paths from now on, in place of those of the last call. */
+    public synchronized void watchUsed(Set<Path> paths) {
+        used.clear();
+        paths.stream()
+                .filter(path -> !SystemFiles.include(path) && skipped.stream().noneMatch(path::startsWith))
+                .forEach(path -> used.put(path, statusOf(path)));
+    }
+
+    private static String statusOf(Path path) {
+        File file = path.toFile();
+        return file.isFile() ? file.length() + " " + file.lastModified() : "";
+    }
+
     /** The files that were saved with another content since the last call, or deleted. */
-    public List<Path> changes() {
+    public synchronized List<Path> changes() {
         Map<Path, Content> now = read();
         List<Path> changed = new ArrayList<>();
         now.forEach((file, content) -> {
@@ -90,6 +108,14 @@ public final class SourceFiles {
             if (content.counts() && !now.containsKey(file)) {
                 changed.add(file);
             }
+        });
+        used.replaceAll((file, before) -> {
+            String status = statusOf(file);
+            boolean isSource = now.containsKey(file) && now.get(file).counts();
+            if (!status.equals(before) && !isSource && !changed.contains(file)) {
+                changed.add(file);
+            }
+            return status;
         });
         known = now;
         return changed;

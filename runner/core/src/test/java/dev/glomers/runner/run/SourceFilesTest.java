@@ -69,4 +69,19 @@ final class SourceFilesTest {
         save("my-node", "\u007fELF\0\2");
         assertEquals(List.of(node), files.changes());
     }
+
+    @Test
+    void aFileThatATestHasUsedIsWatchedWhereverItIs(@TempDir Path elsewhere) throws IOException {
+        Path data = Files.write(elsewhere.resolve("table.bin"), new byte[] {0, 1});
+        Path missing = elsewhere.resolve("override.txt");
+        SourceFiles files = SourceFiles.only(Set.of());
+        files.watchUsed(Set.of(data, missing));
+        assertEquals(List.of(), files.changes());
+
+        Files.write(data, new byte[] {0, 1, 2});
+        Files.createFile(missing);
+
+        assertEquals(List.of(missing, data), files.changes());
+        assertEquals(List.of(), files.changes());
+    }
 }

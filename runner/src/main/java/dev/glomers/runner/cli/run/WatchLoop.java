@@ -79,6 +79,8 @@ final class WatchLoop {
                 archive.remove(unfinished);
                 unfinished = null;
             }
+            // A build may write the files that the tests use.
+            files.watchUsed(Set.of());
             beginRound();
             Thread round = new Thread(() -> RunScope.run(this::round), "watch");
             round.start();
@@ -188,6 +190,7 @@ final class WatchLoop {
                     },
                     Clock.systemUTC());
             boolean isComplete = stopWith(run::stop) && !run.execute(cells);
+            files.watchUsed(run.usedFiles());
             Run archived = Archive.read(writer.directory());
             if (isComplete) {
                 Reports.write(archived);

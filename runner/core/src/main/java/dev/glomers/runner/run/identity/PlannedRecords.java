@@ -1,5 +1,6 @@
 package dev.glomers.runner.run.identity;
 
+import dev.glomers.runner.archive.CellGroup;
 import java.util.ArrayList;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.bench.input.secret.Checksum;
@@ -44,10 +45,11 @@ public final class PlannedRecords {
         SortedMap<String, TestList.Configuration> configurations = new TreeMap<>();
         Map<NodeSpec, String> nodes = new HashMap<>();
         for (Cell test : tests) {
-            Cell configuration = test.withoutRepetition();
+            // The id itself may end with a hash, which also covers the number of the repeat.
+            String id = CellGroup.idWithoutRepetition(test.planned().readableId(), test.parameters());
             String node = nodes.computeIfAbsent(test.node(), first -> key.seal(Digest.of(describeNode(test))));
             configurations.computeIfAbsent(
-                    configuration.id(), first -> new TestList.Configuration(configuration.shownParameters(), node));
+                    id, first -> new TestList.Configuration(test.withoutRepetition().shownParameters(), node));
         }
         return new TestList(key.seal(Digest.of(source)), configurations);
     }
