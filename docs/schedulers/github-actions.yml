@@ -2,6 +2,9 @@
 # missed its expectations. Copy this file to .github/workflows/ of your repository, and replace OWNER with the owner of the
 # Glomers repository that you use. Replace COMMIT with the full hash of one of its commits, so that all jobs run the same version.
 #
+# To test your own nodes, or to continue a hunt, add a secret that lets Glomers compare the shards without their raw files:
+#   openssl rand -hex 32 | gh secret set GLOMERS_SHARD_KEY
+#
 # If a shard fails, "Re-run failed jobs" continues it.
 name: experiment
 on:
@@ -20,6 +23,8 @@ jobs:
   shard:
     runs-on: ubuntu-latest
     timeout-minutes: 350
+    env:
+      GLOMERS_SHARD_KEY: ${{ secrets.GLOMERS_SHARD_KEY }}
     strategy:
       fail-fast: false
       matrix:
