@@ -115,11 +115,11 @@ public final class Hunter implements HuntRun.Watcher {
     }
 
     /** The name of {@link #ended} up to 1.5. Each build declares only one of the two, so neither is marked as an override. */
-    public void played(HuntRecord.TestRecord test, long count, int failed) {
+    public void played(HuntRecord.TestRow test, long count, int failed) {
         ended(test, count, failed);
     }
 
-    public void ended(HuntRecord.TestRecord test, long count, int failed) {
+    public void ended(HuntRecord.TestRow test, long count, int failed) {
         tests = count;
         failure = test.signature().replaceAll("\\s+", " ");
         if (failure.isEmpty()) {

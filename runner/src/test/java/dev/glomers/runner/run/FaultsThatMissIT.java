@@ -11,7 +11,7 @@ import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.HuntFailure;
 import dev.glomers.runner.archive.HuntManifest;
-import dev.glomers.runner.archive.HuntRecord.TestRecord;
+import dev.glomers.runner.archive.HuntRecord.TestRow;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunWriter;
 import dev.glomers.runner.engine.HarnessOutcome;
@@ -242,7 +242,7 @@ class FaultsThatMissIT {
                 "The fault partition needs more than one node.\nFix: test with two nodes or more.", cell.explanation());
     }
 
-    private final List<TestRecord> tests = new ArrayList<>();
+    private final List<TestRow> tests = new ArrayList<>();
 
     private final class Listener implements HuntRun.Watcher {
         @Override
@@ -259,7 +259,7 @@ class FaultsThatMissIT {
         public void found(HuntFailure find) {}
 
         @Override
-        public void ended(TestRecord test, long count, int failed) {
+        public void ended(TestRow test, long count, int failed) {
             tests.add(test);
         }
     }
@@ -276,7 +276,7 @@ class FaultsThatMissIT {
         hunt(MISS, HIT);
         assertEquals(
                 List.of(List.of("partition"), List.of()),
-                tests.stream().map(TestRecord::missedFaults).toList());
+                tests.stream().map(TestRow::missedFaults).toList());
         assertEquals(List.of(1L, 2L), seeds, "a hunt repeats no test");
     }
 

@@ -59,7 +59,7 @@ public final class CellObservations {
     }
 
     /** Comes after all whole tests, one of which may have repeated this one. */
-    void addCutOff(HuntRecord.TestRecord test) {
+    void addCutOff(HuntRecord.TestRow test) {
         test.observations().forEach(each -> counts.putIfAbsent(each, new Count(1, test.seed())));
     }
 

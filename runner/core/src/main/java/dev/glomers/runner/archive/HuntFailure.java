@@ -150,7 +150,7 @@ public record HuntFailure(
         return FormerSignatures.areSame(failure, signatures, other.signatures);
     }
 
-    boolean isOf(HuntRecord.TestRecord test) {
+    boolean isOf(HuntRecord.TestRow test) {
         return cell.equals(test.cell()) && signatures.contains(test.signature());
     }
 

@@ -1,7 +1,7 @@
 package dev.glomers.runner.archive;
 
 import dev.glomers.checkers.Observation;
-import dev.glomers.runner.archive.HuntRecord.TestRecord;
+import dev.glomers.runner.archive.HuntRecord.TestRow;
 import dev.glomers.runner.archive.compat.HuntRows;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
@@ -80,7 +80,7 @@ final class HuntLog implements Closeable {
         }
     }
 
-    void add(TestRecord test) {
+    void add(TestRow test) {
         String row = CsvText.plainRow(List.of(
                 test.cell(),
                 Long.toString(test.seed()),
@@ -105,7 +105,7 @@ final class HuntLog implements Closeable {
     }
 
     /** Reads all tests one by one, and skips invalid rows. */
-    static void read(Path file, Consumer<TestRecord> tests) {
+    static void read(Path file, Consumer<TestRow> tests) {
         try (BufferedReader lines = Files.newBufferedReader(file)) {
             String line = lines.readLine();
             int inHeader = line == null ? 0 : line.split(",", -1).length;
@@ -122,7 +122,7 @@ final class HuntLog implements Closeable {
         }
     }
 
-    private static Optional<TestRecord> test(String[] row) {
+    private static Optional<TestRow> test(String[] row) {
         if (!IntStream.of(1, 2, 7, 8, 9).allMatch(i -> NUMBER.matcher(row[i]).matches())) {
             return Optional.empty();
         }
@@ -138,7 +138,7 @@ final class HuntLog implements Closeable {
         boolean lacksEvidence = row[3].isEmpty() && row[6].equals("false");
         HuntEvidence evidence = new HuntEvidence(lacksEvidence ? 1 : 0, Long.parseLong(row[7]), Long.parseLong(row[8]));
         List<String> missed = row[10].isEmpty() ? List.of() : List.of(row[10].split(" ", -1));
-        return Optional.of(new TestRecord(
+        return Optional.of(new TestRow(
                 row[0],
                 seed,
                 atMs,

@@ -2,7 +2,7 @@ package dev.glomers.runner.archive;
 
 import dev.glomers.checkers.Observation;
 import dev.glomers.checkers.text.Plural;
-import dev.glomers.runner.archive.HuntRecord.TestRecord;
+import dev.glomers.runner.archive.HuntRecord.TestRow;
 import dev.glomers.runner.archive.compat.FormerObservations;
 import dev.glomers.runner.support.statistics.PassRate;
 import java.nio.file.Files;
@@ -55,7 +55,7 @@ public record HuntRecord(
         }
 
         /** Adds a test, whose seed and failure have been entered already. */
-        private Tally plus(TestRecord test) {
+        private Tally plus(TestRow test) {
             observations.add(test.seed(), test.observations());
             return new Tally(cell, failures, seeds, evidence.plus(test.evidence()), observations, endings);
         }
@@ -151,7 +151,7 @@ public record HuntRecord(
         return new HuntRecord(directory, manifest, List.copyOf(cells.values()), finds, spentMs.get(), spentCpuMs.get());
     }
 
-    private static FormerObservations.Row asFormerRow(TestRecord test) {
+    private static FormerObservations.Row asFormerRow(TestRow test) {
         return new FormerObservations.Row(
                 test.seed(),
                 test.ending() == Ending.TIMED_OUT,
@@ -162,18 +162,18 @@ public record HuntRecord(
     }
 
     /** Reads the tests that have observed something, and have not run to their end. */
-    static void cutOffTests(Path directory, Consumer<TestRecord> tests) {
+    static void cutOffTests(Path directory, Consumer<TestRow> tests) {
         if (Files.exists(directory.resolve(CUT_OFF))) {
             HuntLog.read(directory.resolve(CUT_OFF), tests);
         }
     }
 
     /** Reads all tests one by one, since there may be millions. */
-    public void readTests(Consumer<TestRecord> tests) {
+    public void readTests(Consumer<TestRow> tests) {
         readTests(directory, finds, tests);
     }
 
-    private static void readTests(Path directory, List<HuntFailure> finds, Consumer<TestRecord> tests) {
+    private static void readTests(Path directory, List<HuntFailure> finds, Consumer<TestRow> tests) {
         HuntLog.read(directory.resolve(TESTS_FILE), test -> {
             if (!test.hasFailed() || finds.stream().anyMatch(find -> find.isOf(test))) {
                 tests.accept(test);
@@ -290,7 +290,7 @@ public record HuntRecord(
      * @param passesWithoutFaults whether the test had only known failures, and passed when it ran again without their faults
      * @param observations empty in the archives of earlier releases
      */
-    public record TestRecord(
+    public record TestRow(
             String cell,
             long seed,
             long atMs,
@@ -303,8 +303,8 @@ public record HuntRecord(
             boolean passesWithoutFaults,
             Ending ending,
             List<Observation> observations) {
-        public static TestRecord cutOff(String cell, long seed, long atMs, List<Observation> observations) {
-            return new TestRecord(
+        public static TestRow cutOff(String cell, long seed, long atMs, List<Observation> observations) {
+            return new TestRow(
                     cell,
                     seed,
                     atMs,

@@ -62,11 +62,11 @@ public final class HuntWriter {
         return CellDirectory.create(directory.resolve(HuntRecord.FINDS));
     }
 
-    public synchronized void add(HuntRecord.TestRecord test) {
+    public synchronized void add(HuntRecord.TestRow test) {
         tests.add(test);
     }
 
-    public synchronized void addCutOff(HuntRecord.TestRecord test) {
+    public synchronized void addCutOff(HuntRecord.TestRow test) {
         // The thread of a test that was cut off may still be interrupted, which would close the file.
         boolean wasInterrupted = Thread.interrupted();
         try (HuntLog log = new HuntLog(directory.resolve(HuntRecord.CUT_OFF))) {

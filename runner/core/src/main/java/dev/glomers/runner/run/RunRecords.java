@@ -113,6 +113,11 @@ public final class RunRecords {
         boolean hasNewPaths = uses.addAll(Map.copyOf(used.all()).entrySet());
         if (uses.add(used.isComplete()) || hasNewPaths) {
             Recorder recorder = recorderOf(cell);
+            // The end of the budget may come before a node has started. Other tests then make the record.
+            boolean isWatched = recorder.hasProcesses() && CellTask.isReusable(cell, recorder, engine);
+            if (isWatched && used.isComplete() && used.all().isEmpty()) {
+                return;
+            }
             TestRecord latest = recorder.recordOf(recorder.inputs(used, start, Optional.of(directory)));
             TestRecord.in(folderOf(cell))
                     .map(earlier -> earlier.joinedWith(latest))

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.archive.HuntManifest.HuntOutcome;
 import dev.glomers.runner.archive.HuntManifest.HuntStop;
-import dev.glomers.runner.archive.HuntRecord.TestRecord;
+import dev.glomers.runner.archive.HuntRecord.TestRow;
 import dev.glomers.runner.archive.RunManifest.Resumption;
 import dev.glomers.runner.archive.RunManifest.Shard;
 import java.io.IOException;
@@ -20,7 +20,7 @@ final class HuntMergeTest {
     @TempDir
     private Path folder = Path.of("");
 
-    private Path shard(int index, int count, TestRecord... tests) {
+    private Path shard(int index, int count, TestRow... tests) {
         Shard shard = new Shard(index, count, List.of("a"));
         return SampleHunts.write(
                 Archive.open(folder.resolve("shard-" + index)),
@@ -139,7 +139,7 @@ final class HuntMergeTest {
         Path second = shard(
                 2,
                 2,
-                new TestRecord(
+                new TestRow(
                         "a",
                         2,
                         5,

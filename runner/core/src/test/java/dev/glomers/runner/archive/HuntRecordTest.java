@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.glomers.runner.archive.HuntRecord.TestRecord;
+import dev.glomers.runner.archive.HuntRecord.TestRow;
 import dev.glomers.runner.archive.RunManifest.Resumption;
 import dev.glomers.runner.support.statistics.PassRate;
 import java.io.IOException;
@@ -77,11 +77,11 @@ final class HuntRecordTest {
     @Test
     void conditionsComeBackAsTheyWere() {
         HuntWriter writer = started();
-        TestRecord test =
+        TestRow test =
                 SampleHunts.bare("a", 7, 3, "", new TreeMap<>(Map.of("nemesis", "kill, \"x\"=&;\n%", "ü", "=1")));
         writer.add(test);
         writer.release();
-        List<TestRecord> tests = new ArrayList<>();
+        List<TestRow> tests = new ArrayList<>();
         HuntRecord.read(writer.directory()).readTests(tests::add);
         assertEquals(List.of(test), tests);
     }

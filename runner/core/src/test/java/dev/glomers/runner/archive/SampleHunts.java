@@ -2,7 +2,7 @@ package dev.glomers.runner.archive;
 
 import dev.glomers.runner.archive.HuntManifest.HuntOutcome;
 import dev.glomers.runner.archive.HuntManifest.HuntStop;
-import dev.glomers.runner.archive.HuntRecord.TestRecord;
+import dev.glomers.runner.archive.HuntRecord.TestRow;
 import dev.glomers.runner.archive.RunManifest.PlannedCell;
 import dev.glomers.runner.archive.RunManifest.Shard;
 import java.nio.file.Path;
@@ -64,14 +64,14 @@ public final class SampleHunts {
     }
 
     /** A test without conditions of its own. */
-    public static TestRecord test(String cell, long seed, String failure) {
+    public static TestRow test(String cell, long seed, String failure) {
         return bare(cell, seed, 100 * seed, failure, Collections.emptySortedMap());
     }
 
     /** A test without counts and observations, whose signature is the name of its failure. */
-    public static TestRecord bare(
+    public static TestRow bare(
             String cell, long seed, long atMs, String failure, SortedMap<String, String> conditions) {
-        return new TestRecord(
+        return new TestRow(
                 cell,
                 seed,
                 atMs,
@@ -107,10 +107,10 @@ public final class SampleHunts {
     }
 
     /** A hunt that has ended, with these tests and what they found. */
-    public static Path write(Archive archive, HuntManifest manifest, List<TestRecord> tests) {
+    public static Path write(Archive archive, HuntManifest manifest, List<TestRow> tests) {
         HuntWriter writer = HuntWriter.start(archive, manifest);
         tests.forEach(writer::add);
-        tests.stream().filter(TestRecord::hasFailed).forEach(test -> {
+        tests.stream().filter(TestRow::hasFailed).forEach(test -> {
             HuntFailure find = find(test.cell(), test.seed(), test.failure(), "It was not as expected.");
             if (HuntRecord.read(writer.directory()).finds().stream().noneMatch(find::isSameAs)) {
                 writer.write(find);

@@ -473,12 +473,12 @@ public final class HuntCommand extends SearchCommand {
         }
 
         @Override
-        public void cutOff(HuntRecord.TestRecord test) {
+        public void cutOff(HuntRecord.TestRow test) {
             writer.addCutOff(test);
         }
 
         @Override
-        public void ended(HuntRecord.TestRecord test, long tests, int failed) {
+        public void ended(HuntRecord.TestRow test, long tests, int failed) {
             writer.add(test);
             line.show(counts(tests, failed));
         }

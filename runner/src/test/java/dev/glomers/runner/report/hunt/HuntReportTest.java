@@ -61,7 +61,7 @@ final class HuntReportTest {
 
     @Test
     void aTestWithoutEvidenceIsNoPass() throws IOException {
-        HuntRecord.TestRecord starved = new HuntRecord.TestRecord(
+        HuntRecord.TestRow starved = new HuntRecord.TestRow(
                 "a",
                 1,
                 5,
@@ -86,8 +86,8 @@ final class HuntReportTest {
 
     @Test
     void aCellWithoutEvidenceIsNoPassBesideOneThatPasses() throws IOException {
-        List<HuntRecord.TestRecord> tests = List.of(
-                new HuntRecord.TestRecord(
+        List<HuntRecord.TestRow> tests = List.of(
+                new HuntRecord.TestRow(
                         "a",
                         1,
                         5,
@@ -133,8 +133,8 @@ final class HuntReportTest {
         assertEquals(1, Archive.open(folder).hunts().size());
     }
 
-    private static HuntRecord.TestRecord missing(long seed, String... faults) {
-        return new HuntRecord.TestRecord(
+    private static HuntRecord.TestRow missing(long seed, String... faults) {
+        return new HuntRecord.TestRow(
                 "a",
                 seed,
                 5,
@@ -149,7 +149,7 @@ final class HuntReportTest {
                 List.of());
     }
 
-    private HuntRecord hunt(List<HuntRecord.TestRecord> tests, String... cells) {
+    private HuntRecord hunt(List<HuntRecord.TestRow> tests, String... cells) {
         return HuntRecord.read(
                 SampleHunts.write(Archive.open(folder), SampleHunts.manifest(SampleCells.START, null, cells), tests));
     }
@@ -164,8 +164,8 @@ final class HuntReportTest {
         assertTrue(HuntJUnitXml.of(hunt).contains("failures=\"0\" errors=\"1\""));
     }
 
-    private static HuntRecord.TestRecord observing(long seed, Observation... observations) {
-        return new HuntRecord.TestRecord(
+    private static HuntRecord.TestRow observing(long seed, Observation... observations) {
+        return new HuntRecord.TestRow(
                 "a",
                 seed,
                 5,
@@ -183,7 +183,7 @@ final class HuntReportTest {
     @Test
     void aPassOverrulesATestThatLearnedNothingButNoSuspicion() throws IOException {
         Obligation add = new Obligation(Obligation.Kind.REQUEST, "a:d&d,\"");
-        HuntRecord.TestRecord passing = observing(1, Observation.passed(Obligation.VERDICT), Observation.passed(add));
+        HuntRecord.TestRow passing = observing(1, Observation.passed(Obligation.VERDICT), Observation.passed(add));
         HuntRecord passed = hunt(
                 List.of(passing, observing(2, Observation.notTested(Obligation.VERDICT, "it starved", "feed it"))),
                 "a");
@@ -243,7 +243,7 @@ final class HuntReportTest {
     @Test
     void aFewPassesDoNotMakeUpForMostTestsWithoutEvidence() throws IOException {
         Observation starved = Observation.notTested(Obligation.VERDICT, "it starved", "");
-        List<HuntRecord.TestRecord> tests = LongStream.rangeClosed(1, 10)
+        List<HuntRecord.TestRow> tests = LongStream.rangeClosed(1, 10)
                 .mapToObj(seed -> observing(seed, seed <= 3 ? Observation.passed(Obligation.VERDICT) : starved))
                 .toList();
         assertEquals(ExitCode.MET, ExitCode.of(hunt(tests.subList(0, 9), "a")));
@@ -257,7 +257,7 @@ final class HuntReportTest {
         HuntWriter writer = HuntWriter.start(Archive.open(folder), SampleHunts.manifest(SampleCells.START, null, "a"));
         writer.writeChecklist(List.of(HuntItem.open("a", race)));
         writer.add(observing(1, Observation.passed(Obligation.VERDICT)));
-        writer.addCutOff(HuntRecord.TestRecord.cutOff(
+        writer.addCutOff(HuntRecord.TestRow.cutOff(
                 "a", 2, 9, List.of(Observation.passed(race), Observation.suspect(pair, "it differed", ""))));
         writer.writeEnd(LATER, HuntRecord.read(writer.directory()).outcome(HuntStop.OUT_OF_TIME), List.of());
         writer.release();
@@ -291,7 +291,7 @@ final class HuntReportTest {
 
     @Test
     void aTestThatTimedOutIsNoPassBesideOneThatPasses() throws IOException {
-        HuntRecord.TestRecord slow = new HuntRecord.TestRecord(
+        HuntRecord.TestRow slow = new HuntRecord.TestRow(
                 "a",
                 2,
                 5,
@@ -337,7 +337,7 @@ final class HuntReportTest {
 
     @Test
     void eachFaultMustStrikeInSomeTestWithEvidence() throws IOException {
-        HuntRecord.TestRecord starved = new HuntRecord.TestRecord(
+        HuntRecord.TestRow starved = new HuntRecord.TestRow(
                 "a",
                 1,
                 5,

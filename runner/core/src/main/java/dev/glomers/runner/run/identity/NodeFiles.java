@@ -1,5 +1,7 @@
 package dev.glomers.runner.run.identity;
 
+import dev.glomers.runner.engine.DockerEngine;
+import dev.glomers.runner.engine.Engine;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import dev.glomers.runner.experiment.Cell;
@@ -33,22 +35,24 @@ import dev.glomers.bench.process.image.Volume;
  * What a test's plan says about the files of its nodes, besides what the tracer lists.
  *
  * @param mainFile the script or the program of a node that is no service
+ * @param mounted the only directory of this machine that the nodes see, if the engine runs them in a container
  * @param probable the files near the programs, which is all that is known of nodes that nobody watches
  */
 record NodeFiles(
         List<Launch.AsProcess> processes,
         Optional<Path> mainFile,
+        Optional<Path> mounted,
         Supplier<List<Path>> probable,
         Optional<Path> workloadJar,
         boolean hasJavaWorkload) {
-    static final NodeFiles NONE = new NodeFiles(List.of(), Optional.empty(), List::of, Optional.empty(), false);
+    static final NodeFiles NONE = new NodeFiles(List.of(), Optional.empty(), Optional.empty(), List::of, Optional.empty(), false);
 
     private static final int MAX_FILES_OF_VOLUME = 10_000;
 
     /** Distributions leave these directories to the administrator, so a node may be installed there. */
     private static final List<Path> LOCAL = List.of(Path.of("/usr/local"), Path.of("/usr/src"));
 
-    static NodeFiles of(Cell cell, PreparedTest test) {
+    static NodeFiles of(Cell cell, PreparedTest test, Engine engine) {
         PlanFacts plan = new PlanFacts(test);
         List<Launch.AsProcess> processes = test.plan().nodeRoles().stream()
                 .map(Role::launch)
@@ -62,6 +66,7 @@ record NodeFiles(
         return new NodeFiles(
                 processes,
                 cell.node() instanceof NodeSpec.Command command ? Optional.of(command.mainFile()) : Optional.empty(),
+                engine instanceof DockerEngine ? engine.mountedDirectory(test.plan()) : Optional.empty(),
                 probable,
                 plan.workloadJar(),
                 WorkloadLoader.hasClassOfUser(test.plan().workload()));
@@ -69,7 +74,7 @@ record NodeFiles(
 
     static NodeFiles of(Launch.AsProcess program) {
         Path mainFile = new NodeSpec.Command(program.program(), program.arguments()).mainFile();
-        return new NodeFiles(List.of(program), Optional.of(mainFile), List::of, Optional.empty(), false);
+        return new NodeFiles(List.of(program), Optional.of(mainFile), Optional.empty(), List::of, Optional.empty(), false);
     }
 
     boolean hasImages() {
@@ -86,8 +91,10 @@ record NodeFiles(
         boolean runsOnHost =
                 processes.stream().anyMatch(process -> process.container().isEmpty());
         if (runsOnHost && (!used.isComplete() || used.all().isEmpty())) {
-            gaps.add(Gap.UNWATCHED_NODES);
             paths.addAll(probable.get());
+            if (mounted.isEmpty() || !addTree(mounted.get(), paths)) {
+                gaps.add(Gap.UNWATCHED_NODES);
+            }
         }
         if (hasImages()) {
             paths.addAll(probable.get());

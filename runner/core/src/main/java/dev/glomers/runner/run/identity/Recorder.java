@@ -55,7 +55,7 @@ public final class Recorder {
     public static Recorder of(Cell cell, PreparedTest test, Engine engine, EngineVersion version, Checks checks) {
         FileNames names = FileNames.of(cell);
         return new Recorder(
-                PlannedRecords.ofTest(cell, test, engine, version, checks), names, NodeFiles.of(cell, test));
+                PlannedRecords.ofTest(cell, test, engine, version, checks), names, NodeFiles.of(cell, test, engine));
     }
 
     /** For a test whose node is missing. */
@@ -82,7 +82,7 @@ public final class Recorder {
         return planned;
     }
 
-    boolean hasProcesses() {
+    public boolean hasProcesses() {
         return !nodes.processes().isEmpty();
     }
 

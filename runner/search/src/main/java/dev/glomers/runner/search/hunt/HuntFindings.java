@@ -35,7 +35,7 @@ final class HuntFindings {
     private final Set<String> warnedCells = new HashSet<>();
 
     /** @param decision how the test's failure counts; empty if it has none */
-    record Judged(HuntRecord.TestRecord record, Optional<Triage.Decision> decision) {}
+    record Judged(HuntRecord.TestRow record, Optional<Triage.Decision> decision) {}
 
     HuntFindings(Watcher watcher, Triage triage) {
         this.watcher = watcher;
@@ -98,7 +98,7 @@ final class HuntFindings {
             failure = failing.nameOf(decision.get().main());
         }
         reportReached(cell, seed, test);
-        HuntRecord.TestRecord record = new HuntRecord.TestRecord(
+        HuntRecord.TestRow record = new HuntRecord.TestRow(
                 cell,
                 seed,
                 clock.elapsedMs(),

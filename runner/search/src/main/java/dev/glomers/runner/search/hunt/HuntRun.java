@@ -127,10 +127,10 @@ public final class HuntRun {
         default void waitsForFirstTest() {}
 
         /** A test was cut off after it had made some observations. It does not count, and a resumed hunt repeats it. */
-        default void cutOff(HuntRecord.TestRecord test) {}
+        default void cutOff(HuntRecord.TestRow test) {}
 
         /** A test ended. The counts include it. */
-        void ended(HuntRecord.TestRecord test, long tests, int failed);
+        void ended(HuntRecord.TestRow test, long tests, int failed);
     }
 
     /** @param method the name of a hunt of the bench, which chooses the conditions of each test */

@@ -169,7 +169,7 @@ final class HuntState {
 
     synchronized void keepCutOff(Cell cell, long seed, List<Observation> observations) {
         if (!observations.isEmpty()) {
-            watcher.cutOff(HuntRecord.TestRecord.cutOff(cell.id(), seed, clock.elapsedMs(), observations));
+            watcher.cutOff(HuntRecord.TestRow.cutOff(cell.id(), seed, clock.elapsedMs(), observations));
         }
     }
 

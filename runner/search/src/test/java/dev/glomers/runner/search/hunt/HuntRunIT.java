@@ -19,7 +19,7 @@ import dev.glomers.runner.archive.HuntFailure;
 import dev.glomers.runner.archive.HuntManifest;
 import dev.glomers.runner.archive.HuntManifest.HuntStop;
 import dev.glomers.runner.archive.HuntRecord;
-import dev.glomers.runner.archive.HuntRecord.TestRecord;
+import dev.glomers.runner.archive.HuntRecord.TestRow;
 import dev.glomers.runner.archive.ReportChoice;
 import dev.glomers.runner.engine.EmbeddedEngine;
 import dev.glomers.runner.engine.Engine;
@@ -73,7 +73,7 @@ final class HuntRunIT {
 
     private static class Found implements HuntRun.Watcher {
         private final TreeSet<Long> seeds = new TreeSet<>();
-        private final List<TestRecord> tests = new ArrayList<>();
+        private final List<TestRow> tests = new ArrayList<>();
         private final List<HuntFailure> finds = new ArrayList<>();
         private final Set<String> known = new TreeSet<>();
 
@@ -93,7 +93,7 @@ final class HuntRunIT {
         }
 
         @Override
-        public void ended(TestRecord test, long count, int failed) {
+        public void ended(TestRow test, long count, int failed) {
             tests.add(test);
             if (test.hasFailed()) {
                 seeds.add(test.seed());
@@ -267,7 +267,7 @@ final class HuntRunIT {
                 .execute();
         assertEquals(
                 Map.of("alone", 11L, "b", 1L),
-                found.tests.stream().collect(Collectors.groupingBy(TestRecord::cell, Collectors.counting())));
+                found.tests.stream().collect(Collectors.groupingBy(TestRow::cell, Collectors.counting())));
     }
 
     @Test
@@ -323,7 +323,7 @@ final class HuntRunIT {
         });
         Found found = new Found() {
             @Override
-            public void ended(TestRecord test, long count, int failed) {
+            public void ended(TestRow test, long count, int failed) {
                 hasFirstEnded.countDown();
             }
         };
@@ -394,7 +394,7 @@ final class HuntRunIT {
         HuntRun[] huntRun = new HuntRun[1];
         Found found = new Found() {
             @Override
-            public void ended(TestRecord test, long count, int failed) {
+            public void ended(TestRow test, long count, int failed) {
                 super.ended(test, count, failed);
                 // Only the tests from seed 1000 on, which never end, are left.
                 if (count == 6) {
@@ -434,7 +434,7 @@ final class HuntRunIT {
             assertEquals(huntRun.maxTests(), found.tests.size());
             found.tests.stream()
                     .filter(test -> test.cell().equals("a"))
-                    .map(TestRecord::seed)
+                    .map(TestRow::seed)
                     .forEach(seeds::add);
         }
         assertEquals(
