@@ -1,9 +1,11 @@
 package dev.glomers.bench.plan;
 
+import java.util.stream.Stream;
 import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 
 import dev.glomers.bench.process.image.Container;
+import dev.glomers.bench.process.image.Volume;
 import dev.glomers.bench.process.os.UserAccount;
 import dev.glomers.bench.process.program.NodeCommand;
 import dev.glomers.bench.process.program.NodeVariables;
@@ -155,6 +157,14 @@ public sealed interface Launch {
 
         public AsProcess inheriting(SortedMap<String, String> variables) {
             return copy(this, set(AsProcess::inherited).to(Optional.of(variables)));
+        }
+
+        /** The user's files and directories that a node in an image sees. */
+        public List<Path> mountedPaths() {
+            return container.stream()
+                    .flatMap(its -> its.volumes().stream())
+                    .flatMap(volume -> volume instanceof Volume.OfUser own ? Stream.of(own.source()) : Stream.empty())
+                    .toList();
         }
 
         /** The command of a process outside of an image, without its supervision. */

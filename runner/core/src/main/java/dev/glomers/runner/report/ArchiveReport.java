@@ -185,7 +185,7 @@ public record ArchiveReport(
 
     private void add(String name, List<Path> runs, List<Path> hunts, Reading reading) {
         List<String> stamps = RenderedSection.stampsOf(runs);
-        String stamp = RenderedSection.joined(stamps) + RenderedSection.joined(RenderedSection.stampsOf(hunts));
+        String stamp = RenderedSection.joined(stamps) + RenderedSection.timesOf(Stream.concat(runs.stream().limit(SHOWN), hunts.stream()));
         Optional<RenderedSection> kept =
                 reading == Reading.CHANGED ? RenderedSection.keptIn(archive, name) : Optional.empty();
         if (kept.isPresent() && kept.get().stamp().equals(stamp)) {

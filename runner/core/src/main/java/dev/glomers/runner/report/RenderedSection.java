@@ -1,5 +1,6 @@
 package dev.glomers.runner.report;
 
+import java.util.stream.Stream;
 import dev.glomers.runner.archive.Archive;
 import org.apache.commons.codec.digest.DigestUtils;
 import dev.glomers.runner.archive.KnownFiles;
@@ -39,11 +40,14 @@ public record RenderedSection(
         return DigestUtils.sha256Hex("index of " + name + " by " + Version.withCommit());
     }
 
-    /** Glomers replaces the files of a run by renaming new ones, which changes the time of the directory. It only appends to tables. */
-    static List<String> stampsOf(List<Path> directories) {
-        return directories.stream()
-                .map(directory -> directory.getFileName() + " " + directory.toFile().lastModified() + " " + Archive.stamp(directory))
-                .toList();
+    /** These change with all that a history shows of each run. */
+    static List<String> stampsOf(List<Path> runs) {
+        return runs.stream().map(run -> run.getFileName() + " " + Archive.stamp(run)).toList();
+    }
+
+    /** The time of a directory changes with each report and comparison in it, since Glomers writes files by renaming new ones. */
+    static String timesOf(Stream<Path> directories) {
+        return joined(directories.map(directory -> directory.getFileName() + " " + directory.toFile().lastModified()).toList());
     }
 
     static String joined(List<String> stamps) {

@@ -29,7 +29,6 @@ import java.util.function.Supplier;
 import dev.glomers.bench.process.cache.UsedFiles;
 import dev.glomers.bench.input.lookup.WorkloadLoader;
 import dev.glomers.runner.archive.TestRecord.Gap;
-import dev.glomers.bench.process.image.Volume;
 
 /**
  * What a test's plan says about the files of its nodes, besides what the tracer lists.
@@ -107,10 +106,7 @@ record NodeFiles(
 
     /** A service sees nothing but its image, whose digest is in the plan, and these. */
     private Stream<Path> volumes() {
-        return processes.stream()
-                .flatMap(process -> process.container().stream())
-                .flatMap(container -> container.volumes().stream())
-                .flatMap(volume -> volume instanceof Volume.OfUser own ? Stream.of(own.source()) : Stream.empty());
+        return processes.stream().flatMap(process -> process.mountedPaths().stream());
     }
 
     /** Returns whether the tree is complete. The archive, which changes with each test, is no part of it. */
