@@ -22,9 +22,9 @@ final class ShownOutput {
     private static final Pattern RACES =
             Pattern.compile(", races between threads|, with [\\d,]+ preemptions of threads");
 
-    /** Only a slow machine prints the first kind of line, and the early verdicts come in the order in which the tests end. */
+    /** Only a slow machine prints the first kind of line, and the others depend on the order in which the tests begin and end. */
     private static final Pattern PROGRESS =
-            Pattern.compile("(?m)^(Progress: |  \\S+: (valid so far;|(valid|invalid|unknown|crashed) in \\d)).*\n");
+            Pattern.compile("(?m)^(Progress: |\\S+ runs again: |  \\S+: (valid so far;|(valid|invalid|unknown|crashed) in \\d)).*\n");
 
     /** The times of a shrunk scenario's events, and the number of trials that led to them. */
     private static final Pattern SHRUNK_TIMING =
