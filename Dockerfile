@@ -109,7 +109,8 @@ RUN /tmp/release/unpack-release "$MAELSTROM_URL" "$MAELSTROM_SHA256" /tmp/releas
 FROM base AS maelstrom
 # git: Jepsen calls it at the start of every test. gnuplot, graphviz: its plots, and the verdict depends on them.
 # procps: Maelstrom 0.2.5 pauses nodes with its kill.
-RUN install-packages git gnuplot-nox graphviz procps
+# The others build and run the node in a fresh clone, for the docker run line on the page of a test.
+RUN install-packages git gnuplot-nox graphviz procps golang-go make maven openjdk-21-jdk-headless python3
 COPY --from=release /opt/maelstrom /opt/maelstrom
 COPY --from=parts /opt/glomers /opt/glomers
 RUN /opt/glomers/docker/prepare-maelstrom

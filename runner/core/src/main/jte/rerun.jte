@@ -18,7 +18,9 @@
 @if(!way.note().isEmpty())
 <p class="quiet">${way.note()}</p>
 @endif
+@if(!way.glomers().isEmpty())
 <pre class="command">${way.glomers()}</pre>
+@endif
 @endif
 @if(!way.harness().isEmpty())
 <h3>${way.title()}, without grading or archiving it</h3>

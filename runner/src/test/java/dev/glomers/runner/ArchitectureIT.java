@@ -211,7 +211,7 @@ final class ArchitectureIT {
             "SavedTests",
             "ScenarioFormat",
             "TestFlags",
-            "RecordedArguments",
+            "RecordedTest",
             "HarnessLog",
             // The names of failures and their causes.
             "FailureNames",

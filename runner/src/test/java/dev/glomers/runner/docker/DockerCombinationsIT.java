@@ -5,11 +5,8 @@ import dev.glomers.runner.combinations.Engine;
 import dev.glomers.runner.combinations.Pairs;
 import dev.glomers.runner.combinations.SecretTrial;
 import dev.glomers.runner.combinations.Trial;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,24 +16,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The generated combinations on Maelstrom: on its stand-in, or in the image that the property {@code glomers.image} names. */
 @NeedsDocker
 final class DockerCombinationsIT {
-    private static final String WITH_PYTHON = "glomers-it:python";
-    private static final String IMAGE = System.getProperty("glomers.image", WITH_PYTHON);
-
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory = Path.of("");
-
-    /** The image stays behind, as the cache of the next build. */
-    @BeforeAll
-    static void buildImage(@TempDir Path context) throws IOException, InterruptedException {
-        if (IMAGE.equals(WITH_PYTHON)) {
-            Files.writeString(
-                    context.resolve("Dockerfile"),
-                    "FROM " + MaelstromImage.name() + "\nRUN install-packages python3\n");
-            Command.docker("build", "--force-rm", "--tag", IMAGE, context.toString())
-                    .run()
-                    .expect(0);
-        }
-    }
 
     static List<Combination> combinations() {
         return Pairs.on(Engine.MAELSTROM);
@@ -45,12 +26,12 @@ final class DockerCombinationsIT {
     @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
     @MethodSource("combinations")
     void eachFeatureWorksOnMaelstromAsOnTheSimulator(Combination combination) throws Exception {
-        Trial.check(combination, IMAGE, directory);
+        Trial.check(combination, MaelstromImage.underTest(), directory);
     }
 
     @ParameterizedTest(name = "{0}, {1}")
     @CsvSource({"NODE_OF_EXPERIMENT, virtual", "NODE_OF_COMMAND_LINE, real"})
     void noPublishedFileHasASecret(SecretTrial.Subject subject, String clock) throws Exception {
-        SecretTrial.check(subject, List.of("--engine", "maelstrom", "--image", IMAGE, "--clock", clock), directory);
+        SecretTrial.check(subject, List.of("--engine", "maelstrom", "--image", MaelstromImage.underTest(), "--clock", clock), directory);
     }
 }

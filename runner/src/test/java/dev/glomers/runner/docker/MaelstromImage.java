@@ -53,6 +53,12 @@ final class MaelstromImage {
         return NAME;
     }
 
+    /** The image that {@code -Dglomers.image} names, or else this one. */
+    static String underTest() throws IOException, InterruptedException {
+        String named = System.getProperty("glomers.image");
+        return named == null ? name() : named;
+    }
+
     /** A copy of what the build reads, with the release in {@code .maelstrom}. */
     static synchronized Path context() throws IOException, InterruptedException {
         if (!isWritten) {

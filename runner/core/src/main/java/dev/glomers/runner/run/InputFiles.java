@@ -1,11 +1,15 @@
 package dev.glomers.runner.run;
 
 import dev.glomers.bench.process.program.SearchPath;
+import dev.glomers.bench.support.PrivatePaths;
+import dev.glomers.bench.support.WorkingDirectory;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.archive.RunInputs;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
+import dev.glomers.runner.experiment.Git;
+import dev.glomers.runner.experiment.NodeSetup;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.programs.files.InterpreterCommand;
 import dev.glomers.runner.programs.project.Projects;
@@ -15,9 +19,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
+import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -29,42 +32,41 @@ import java.util.stream.Stream;
  * @param isInContainer whether this runner is the one in our image
  */
 public record InputFiles(Path bundled, Optional<Path> checkoutJar, boolean isInContainer) {
-    /** A mount at one of these would hide what the container needs, so only single files in them are mounted. */
-    private static final List<Path> SHARED_DIRECTORIES = paths("/ /node /opt /results /tmp /var /work");
-
-    private static List<Path> paths(String names) {
-        return Stream.of(names.split(" ", -1)).map(Path::of).toList();
-    }
+    /** Everybody has files in these, so only single files in them count as inputs. */
+    private static final List<Path> SHARED_DIRECTORIES =
+            Stream.of("/", "/opt", "/results", "/tmp", "/var").map(Path::of).toList();
 
     /** @param isRepositoryDirty whether the repository of the experiment's file has uncommitted changes */
     public RunInputs of(Experiment experiment, Engine engine, boolean isRepositoryDirty) {
         Path file = located(experiment.file());
-        boolean isAsShipped = file.startsWith(bundled) && (checkoutJar.isEmpty() || !isRepositoryDirty);
-        SortedSet<Path> paths = new TreeSet<>(List.of(withSiblings(file)));
-        if (file.startsWith(bundled)) {
-            paths.add(bundled);
-        }
-        SortedMap<Path, List<String>> nodes = new TreeMap<>();
+        SortedSet<Path> all = new TreeSet<>(List.of(file));
+        SortedSet<Path> unbuilt = new TreeSet<>(List.of(file));
         for (Cell cell : experiment.cells()) {
-            paths.addAll(inputs(cell));
-            if (engine.maelstrom().isPresent() && cell.node().hasProcesses()) {
-                engine.mountedDirectory(cell.test(0).plan())
-                        .ifPresent(directory -> nodes.computeIfAbsent(directory, any -> new ArrayList<>())
-                                .add(cell.id()));
+            List<Path> its = inputs(cell);
+            all.addAll(its);
+            if (cell.setup().flatMap(NodeSetup::build).isEmpty()) {
+                unbuilt.addAll(its);
             }
         }
         // A container has programs and libraries of its own.
-        paths.removeIf(SystemFiles::include);
-        // A mounted node must be the very file that the experiment names.
-        boolean isFromImage = isAsShipped && nodes.keySet().stream().noneMatch(node -> node.startsWith(bundled));
-        if (isFromImage) {
-            paths.removeIf(path -> path.startsWith(bundled));
+        all.removeIf(SystemFiles::include);
+        boolean isAsShipped =
+                file.startsWith(bundled) && (checkoutJar.isEmpty() || !isRepositoryDirty || isUnchanged(bundled));
+        if (isAsShipped) {
+            all.removeIf(path -> path.startsWith(bundled));
         }
+        List<Path> paths = outermost(all.stream().map(InputFiles::withSiblings).toList());
+        Optional<Path> repository = repositoryOf(paths);
+        Optional<Path> project =
+                repository.or(() -> directoryOf(paths)).filter(root -> isInContainer || !names(experiment, root));
+        unbuilt.retainAll(all);
         return new RunInputs(
-                isFromImage ? bundled.relativize(file) : file,
-                outermost(paths),
-                isAsShipped || engine.maelstrom().isPresent() ? Optional.empty() : checkoutJar,
-                nodes,
+                isAsShipped ? bundled.relativize(file) : file,
+                paths,
+                project,
+                repository.flatMap(InputFiles::commit),
+                revision(experiment),
+                repository.map(root -> untracked(root, unbuilt)).orElse(List.of()),
                 isInContainer);
     }
 
@@ -75,9 +77,7 @@ public record InputFiles(Path bundled, Optional<Path> checkoutJar, boolean isInC
         return real.startsWith(bundled) ? real : absolute;
     }
 
-    /**
-     * The node, and the files that the cell names: a workload's definition, a scenario, the script of an interpreter.
-     */
+    /** The node, and the files that the test names: a workload's definition, a scenario, the script of an interpreter. */
     private static List<Path> inputs(Cell cell) {
         List<Path> paths = new ArrayList<>();
         List<String> words = new ArrayList<>(cell.options().values());
@@ -90,37 +90,94 @@ public record InputFiles(Path bundled, Optional<Path> checkoutJar, boolean isInC
             boolean isOfImage = SearchPath.ours().contains(command.executable())
                     && InterpreterCommand.of(command.executable(), command.arguments(), Optional.empty())
                             .isPresent();
-            if (!isOfImage) {
-                words.add(command.executable().toString());
+            if (!isOfImage && command.program().isAbsolute()) {
+                paths.add(Projects.rootOf(command.program()).orElse(command.program()));
             }
-            Stream.concat(command.javaFiles().stream(), Projects.rootOf(command.program()).stream())
-                    .filter(path -> !SHARED_DIRECTORIES.contains(path))
-                    .forEach(paths::add);
-            command.workplace()
-                    .filter(directory -> !SHARED_DIRECTORIES.contains(directory.folder()))
-                    .ifPresent(directory -> paths.add(directory.folder()));
+            paths.addAll(command.javaFiles());
+            command.workplace().ifPresent(setup -> paths.add(setup.folder()));
         }
         for (String word : words) {
             if (word.startsWith("/") && word.indexOf('\0') < 0 && Files.isRegularFile(Path.of(word))) {
-                paths.add(withSiblings(Path.of(word).normalize()));
+                paths.add(Path.of(word).normalize());
             }
         }
+        paths.removeIf(SHARED_DIRECTORIES::contains);
         return paths;
     }
 
     /** A file may refer to others beside it. */
-    private static Path withSiblings(Path file) {
-        Path directory = file.resolveSibling("");
-        return SHARED_DIRECTORIES.contains(directory) ? file : directory;
+    private static Path withSiblings(Path path) {
+        Path directory = path.resolveSibling("");
+        return Files.isDirectory(path) || SHARED_DIRECTORIES.contains(directory) ? path : directory;
     }
 
-    private static List<Path> outermost(SortedSet<Path> paths) {
+    private static List<Path> outermost(List<Path> paths) {
         List<Path> outer = new ArrayList<>();
-        for (Path path : paths) {
+        for (Path path : new TreeSet<>(paths)) {
             if (outer.stream().noneMatch(path::startsWith)) {
                 outer.add(path);
             }
         }
         return outer;
+    }
+
+    /** The root of a repository that has all paths. Any of them may be in a submodule. */
+    private static Optional<Path> repositoryOf(List<Path> paths) {
+        return paths.stream()
+                .flatMap(path -> Stream.iterate(path, above -> above.getParent() != null, Path::getParent))
+                .filter(root -> Files.exists(root.resolve(".git")) && isProject(root, paths))
+                .findFirst();
+    }
+
+    /** Outside of git, the project is the working directory, or the one directory of the inputs. */
+    private Optional<Path> directoryOf(List<Path> paths) {
+        // docs/experiments.md mounts a single file of the project as /mine.yaml.
+        Stream<Path> ofContainer = isInContainer ? Stream.of(Path.of("/")) : Stream.empty();
+        Stream<Path> own = Stream.concat(Stream.of(WorkingDirectory.get()), paths.stream())
+                .filter(root -> Files.isDirectory(root) && isProject(root, paths));
+        return Stream.concat(own, ofContainer).filter(any -> !paths.isEmpty()).findFirst();
+    }
+
+    private static boolean isProject(Path root, List<Path> paths) {
+        return paths.stream().allMatch(path -> path.startsWith(root))
+                && !SHARED_DIRECTORIES.contains(root)
+                && !PrivatePaths.home().equals(Optional.of(root));
+    }
+
+    /** Whether the experiment has the absolute path of a directory, and so does not work in a copy of it. */
+    private static boolean names(Experiment experiment, Path directory) {
+        return experiment.source().contains(directory + "/");
+    }
+
+    private static boolean isUnchanged(Path directory) {
+        return Git.ask(directory, "ls-files", "--modified", "--others", "--exclude-standard")
+                .equals(Optional.of(""));
+    }
+
+    private static Optional<String> commit(Path repository) {
+        return Git.ask(repository, "rev-parse", "HEAD")
+                .map(hash -> Git.isDirty(repository, false).orElse(false) ? hash + "-dirty" : hash);
+    }
+
+    private static Optional<String> revision(Experiment experiment) {
+        List<String> commits = NodeSetup.toBuild(experiment.cells()).stream()
+                .flatMap(setup -> setup.build().flatMap(NodeSetup.NodeBuild::revision).stream())
+                .map(NodeSetup.NodeBuild.Revision::commit)
+                .distinct()
+                .toList();
+        return commits.size() == 1 ? Optional.of(commits.get(0)) : Optional.empty();
+    }
+
+    private static List<Path> untracked(Path repository, Set<Path> paths) {
+        List<String> arguments = new ArrayList<>(List.of("ls-files", "--others", "-z", "--"));
+        List<Path> files = paths.stream().filter(Files::isRegularFile).toList();
+        files.forEach(file -> arguments.add(":(literal)" + repository.relativize(file)));
+        String listed = files.isEmpty()
+                ? ""
+                : Git.ask(repository, arguments.toArray(String[]::new)).orElse("");
+        return Stream.of(listed.split("\0", -1))
+                .filter(name -> !name.isEmpty())
+                .map(repository::resolve)
+                .toList();
     }
 }

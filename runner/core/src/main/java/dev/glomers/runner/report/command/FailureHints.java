@@ -6,6 +6,7 @@ import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.HuntFailure;
 import dev.glomers.runner.archive.Outcome;
+import dev.glomers.runner.archive.RecordedTest;
 import dev.glomers.runner.archive.ReplayRecord;
 import dev.glomers.runner.report.format.StatusMark;
 import java.nio.file.Files;
@@ -28,11 +29,11 @@ public final class FailureHints {
             return List.of();
         }
         boolean showsFailure = cell.status() != CellStatus.VALID && cell.status() != CellStatus.UNKNOWN;
-        RecordedArguments recorded = RecordedArguments.of(cell.argv());
+        RecordedTest recorded = RecordedTest.of(cell);
         return of(
                 directory,
                 showsFailure
-                        && recorded.isOfProcesses()
+                        && recorded.hasProcesses()
                         && !recorded.isNodeGone()
                         && !ReplayRecord.hasDiffered(cell.replay())
                         && SavedStores.isInVirtualTime(directory));
@@ -45,13 +46,13 @@ public final class FailureHints {
      */
     public static List<Hint> of(HuntFailure find, Path finds) {
         Path file = finds.resolve(find.name() + (find.small() == null ? ".json" : ".txt"));
-        RecordedArguments recorded = RecordedArguments.of(find.argv());
+        RecordedTest recorded = RecordedTest.of(find);
         // Only the experiment knows the limit that a valid test has missed.
         boolean isRepeatable = find.status() != CellStatus.VALID
                 && find.isVirtual()
-                && recorded.has("--seed")
+                && recorded.seed().isPresent()
                 && !ReplayRecord.hasDiffered(find.replay());
-        List<Hint> hints = new ArrayList<>(of(file, isRepeatable && recorded.isOfProcesses()));
+        List<Hint> hints = new ArrayList<>(of(file, isRepeatable && recorded.hasProcesses()));
         if (isRepeatable && find.small() != null) {
             hints.add(hint("Keep it as a regression test", "keep", file));
         }

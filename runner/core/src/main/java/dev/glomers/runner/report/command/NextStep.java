@@ -1,9 +1,11 @@
 package dev.glomers.runner.report.command;
 
+import dev.glomers.bench.plan.TestOption;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;
+import dev.glomers.runner.archive.RecordedTest;
 import dev.glomers.runner.archive.ReplayRecord;
 import dev.glomers.runner.archive.Run;
 import java.nio.file.Path;
@@ -33,7 +35,7 @@ public record NextStep(String command, List<String> alternatives) {
                 .flatMap(cell -> RerunCommands.shrink(cell, run.manifest(), run.directory()).stream()
                         // On Maelstrom, the command is a hunt, which mainly varies the faults.
                         .filter(command -> run.manifest().engine().equals("embedded")
-                                || cell.argv().contains("--nemesis")))
+                                || RecordedTest.of(cell).options().containsKey(TestOption.NEMESIS)))
                 .map(NextStep::of)
                 .findFirst()
                 .or(() -> run.cells().stream()
@@ -45,7 +47,7 @@ public record NextStep(String command, List<String> alternatives) {
     public static boolean isWorthShrinking(CellRecord cell) {
         return (cell.status() == CellStatus.INVALID || cell.status() == CellStatus.HUNG)
                 && cell.grade() != Grade.MET
-                && !RecordedArguments.of(cell.argv()).has("--scenario")
+                && RecordedTest.of(cell).scenario().isEmpty()
                 && !ReplayRecord.hasDiffered(cell.replay());
     }
 

@@ -6,42 +6,46 @@ import dev.glomers.bench.support.PrivatePaths;
 import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.runner.archive.RunClock;
 import dev.glomers.runner.archive.RunManifest;
+import dev.glomers.runner.archive.RunRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 
-/** How a run was started, and its directory in the archive. */
-record RunInvocation(RunManifest manifest, Path directory) {
+/** Writes the commands that take one test of a run from its experiment. The directory is the run's own in the archive. */
+record RunInvocation(RunManifest manifest, RunRequest request, Path directory) {
+    static final String IMAGE = "glomers";
+    static final String SIMULATOR = EngineNames.STORED_SIMULATOR;
     private static final String NO_PATCH = "--no-maelstrom-patch";
 
-    /** Where the paths of the command line lead to the same files. Empty if this is unknown, or on another machine. */
+    RunInvocation(RunManifest manifest, Path directory) {
+        this(manifest, RunRequest.of(manifest), directory);
+    }
+
+    /** Where the paths of the request lead to the same files. Empty if this is unknown, or on another machine. */
     Optional<Path> folder() {
         return manifest.folder().filter(Files::isDirectory);
     }
 
-    String image() {
-        // A run on the bench records no image, but may have named one.
-        List<String> named = repeated("--image");
-        String fallback = named.isEmpty()
-                ? RerunCommands.IMAGE
-                : named.get(named.size() - 1).replaceFirst("^--image=", "");
-        return manifest.provenance().getOrDefault("image", fallback);
+    boolean wasOnSimulator() {
+        return manifest.engine().equals(SIMULATOR);
     }
 
-    /** The command {@code glomers test} with these arguments. Empty if it would not work in a copy of the project. */
-    Optional<String> test(RecordedArguments recorded) {
-        return recorded.passesPrivatePath(manifest)
-                ? Optional.empty()
-                : relative(recorded).forGlomers().map(words -> enter() + TestHints.glomers(folder(), words));
+    /** Whether the run itself was on Maelstrom without our patch and on the real clock. */
+    boolean wasOnPlainMaelstrom() {
+        return isPatchOff() && !wasTraced();
     }
 
-    RecordedArguments relative(RecordedArguments recorded) {
-        return manifest.folder().map(recorded::relativeTo).orElse(recorded);
+    /** Whether Maelstrom ran in virtual time. */
+    boolean wasTraced() {
+        return "virtual".equals(manifest.provenance().get("clock"));
+    }
+
+    private boolean isPatchOff() {
+        return "off".equals(manifest.provenance().get("maelstrom-patch"));
     }
 
     /** Leads to the directory in which the run was started, if the report is written in another one. */
@@ -52,142 +56,115 @@ record RunInvocation(RunManifest manifest, Path directory) {
                 .orElse("");
     }
 
-    /** With the same experiment, image, clock, nodes and archive. */
-    String glomers(String what, String engine, String cell, List<String> seed) {
-        return glomers(what, engine, options(engine, cell, seed));
+    /** A word for a command that starts in the run's directory, or in a copy of it. */
+    String relative(String word) {
+        return manifest.folder()
+                .map(folder -> folder + "/")
+                .filter(word::startsWith)
+                .map(prefix -> "./" + word.substring(prefix.length()))
+                .orElse(word);
     }
 
-    /** Runs a cell on Maelstrom as it was released, on the real clock, where no seed applies. */
-    String onPlainMaelstrom(String engine, String cell) {
-        List<String> options = new ArrayList<>(List.of("--clock", "real", NO_PATCH, "--cell", cell));
-        RerunCommands.OF_NODE.forEach(option -> options.addAll(repeated(option)));
-        RerunCommands.OF_MEMORY.forEach(option -> options.addAll(repeated(option)));
-        manifest.argv().stream().filter("--quick"::equals).forEach(options::add);
-        options.addAll(testOptions());
-        return glomers("run", engine, options);
+    /** A command with the same experiment, image, clock, nodes and archive. */
+    String glomers(String command, String engine, String test, List<String> choices) {
+        return glomers(command, engine, flags(engine, test, choices));
     }
 
-    /** Whether the run itself was on Maelstrom without our patch and on the real clock. */
-    boolean wasOnPlainMaelstrom() {
-        return isPatchOff() && !isVirtual();
+    /** Runs a test on Maelstrom as it was released, on the real clock, where no seed applies. */
+    String onPlainMaelstrom(String engine, String test) {
+        List<String> flags = new ArrayList<>(List.of("--clock", "real", NO_PATCH, "--cell", test));
+        addNodes(flags);
+        addMemory(flags);
+        addChanges(flags);
+        return glomers("run", engine, flags);
     }
 
-    private boolean isPatchOff() {
-        return "off".equals(manifest.provenance().get("maelstrom-patch"));
-    }
-
-    private boolean isVirtual() {
-        return "virtual".equals(manifest.provenance().get("clock"));
-    }
-
-    private String glomers(String what, String engine, List<String> options) {
-        List<String> command = new ArrayList<>(List.of(what, experiment(), "--engine", typed(engine)));
-        if (engine.equals("docker") && !image().equals(RerunCommands.IMAGE)) {
-            command.addAll(List.of("--image", image()));
-        }
-        command.addAll(options);
-        if (engine.equals("local") && engine.equals(manifest.engine())) {
-            command.addAll(repeated("--maelstrom"));
-        }
-        folder().ifPresent(directory -> command.addAll(archive(directory)));
-        StringBuilder assignments = new StringBuilder();
-        variables(engine)
-                .forEach((name, value) -> assignments.append(name + "=" + Launchers.shell(List.of(value)) + " "));
-        return enter()
-                + assignments
-                + TestHints.glomers(
-                        folder(), relative(RecordedArguments.of(command)).words());
-    }
-
-    /** The name for {@code --engine}. An image that has the simulator in Maelstrom's place needs {@code docker}. */
-    private String typed(String engine) {
+    private String glomers(String command, String engine, List<String> flags) {
+        // An image that has the simulator in Maelstrom's place needs the name docker.
         boolean isStandIn = manifest.engine().equals("docker") && RunClock.isOfBench(manifest);
-        return engine.equals("docker") && !isStandIn ? EngineNames.MAELSTROM : EngineNames.option(engine);
+        String name = engine.equals("docker") && !isStandIn ? EngineNames.MAELSTROM : EngineNames.option(engine);
+        List<String> words = new ArrayList<>(List.of(command, request.experiment(), "--engine", name));
+        add(words, "--image", request.image().filter(image -> engine.equals("docker") && !image.equals(IMAGE)));
+        words.addAll(flags);
+        add(words, "--maelstrom", request.maelstrom().filter(any -> engine.equals("local") && !wasOnSimulator()));
+        add(words, "--results", folder().flatMap(this::otherArchive));
+        words.replaceAll(this::relative);
+        String variable = variable(engine)
+                .map(assignment -> Launchers.shell(List.of(assignment)) + " ")
+                .orElse("");
+        return enter() + variable + TestHints.glomers(folder(), words);
     }
 
-    /** The options on which the cell's history and grade depend, wherever the engine runs. */
-    List<String> options(String engine, String cell, List<String> seed) {
-        List<String> argv = manifest.argv();
-        boolean isMaelstrom = !engine.equals("embedded");
-        List<String> options = new ArrayList<>(List.of("--cell", cell));
-        if (isMaelstrom && isVirtual()) {
-            options.addAll(List.of("--clock", "virtual"));
-        } else if (String.join(" ", argv).matches(".* --clock[ =]real( .*)?")) {
-            options.addAll(List.of("--clock", "real"));
+    /** The flags on which the test's history and grade depend, wherever the engine runs. */
+    List<String> flags(String engine, String test, List<String> choices) {
+        boolean isMaelstrom = !engine.equals(SIMULATOR);
+        List<String> flags = new ArrayList<>(List.of("--cell", test));
+        if (isMaelstrom && wasTraced()) {
+            Collections.addAll(flags, "--clock", "virtual");
+        } else if (request.wantsRealClock()) {
+            Collections.addAll(flags, "--clock", "real");
         }
-        options.addAll(seed);
-        RerunCommands.OF_NODE.forEach(option -> options.addAll(repeated(option)));
+        flags.addAll(choices);
+        addNodes(flags);
         if (isMaelstrom) {
-            RerunCommands.OF_MEMORY.forEach(option -> options.addAll(repeated(option)));
+            addMemory(flags);
         }
         if (isMaelstrom && isPatchOff()) {
-            options.add(NO_PATCH);
+            flags.add(NO_PATCH);
         }
-        Stream.of("--fail-disturbed", "--quick").filter(argv::contains).forEach(options::add);
-        options.addAll(repeated("--race-budget"));
-        options.addAll(testOptions());
-        return options;
+        if (request.failsDisturbed()) {
+            flags.add("--fail-disturbed");
+        }
+        add(flags, "--race-budget", request.raceBudget());
+        addChanges(flags);
+        return flags;
     }
 
-    /** The flags with which {@code glomers run} has replaced options of the experiment. */
-    private List<String> testOptions() {
-        List<String> flags = new ArrayList<>();
-        for (TestOption option : TestOption.values()) {
+    /** The assignment of the environment variable on which a history of Maelstrom depends. */
+    Optional<String> variable(String engine) {
+        return Optional.ofNullable(manifest.provenance().get("maelstrom-plots"))
+                .filter(any -> !engine.equals(SIMULATOR))
+                .map(plots -> "MAELSTROM_PLOTS=" + plots);
+    }
+
+    private void addNodes(List<String> flags) {
+        request.nodes().forEach(node -> Collections.addAll(flags, "--node", node));
+        add(flags, "--revision", request.revision());
+        add(flags, "--build", request.build());
+    }
+
+    /** Limits that the user chose may be so low that they change the history. */
+    private void addMemory(List<String> flags) {
+        add(flags, "--harness-memory", request.harnessMemory());
+        add(flags, "--node-memory", request.nodeMemory());
+    }
+
+    private void addChanges(List<String> flags) {
+        if (request.isQuick()) {
+            flags.add("--quick");
+        }
+        add(flags, request.overrides());
+    }
+
+    static void add(List<String> words, String flag, Optional<String> value) {
+        value.ifPresent(present -> Collections.addAll(words, flag, present));
+    }
+
+    static void add(List<String> words, Map<TestOption, String> options) {
+        options.forEach((option, value) -> {
             String flag = "--" + option.label();
-            if (option.isSwitch()) {
-                List<String> forms = List.of(flag, option.negatedFlag().orElse(flag));
-                manifest.argv().stream().filter(forms::contains).forEach(flags::add);
-            } else if (option != TestOption.NEMESIS_SCRIPT) {
-                flags.addAll(repeated(flag));
+            if (!option.isSwitch()) {
+                Collections.addAll(words, flag, value);
+            } else {
+                words.add(Boolean.parseBoolean(value) ? flag : option.negatedFlag().orElse(flag + "=false"));
             }
-        }
-        return manifest.argv().indexOf("run") == 0 ? flags : List.of();
+        });
     }
 
-    /** The environment variables on which the cell's history depends. */
-    SortedMap<String, String> variables(String engine) {
-        SortedMap<String, String> variables = new TreeMap<>();
-        String plots = manifest.provenance().get("maelstrom-plots");
-        if (plots != null && !engine.equals("embedded")) {
-            variables.put("MAELSTROM_PLOTS", plots);
-        }
-        return variables;
-    }
-
-    /** The experiment as it was written, a path or a name. */
-    private String experiment() {
-        List<String> argv = manifest.argv();
-        for (int i = 1; i < argv.size(); i++) {
-            String word = argv.get(i);
-            boolean isValue = word.startsWith("-")
-                    || RerunCommands.WITH_VALUE.matcher(argv.get(i - 1)).matches();
-            String name = word.substring(word.lastIndexOf('/') + 1).replaceFirst("\\.ya?ml$", "");
-            if (!isValue && name.equals(manifest.experiment())) {
-                return word;
-            }
-        }
-        return manifest.experiment();
-    }
-
-    /** Each use of an option. */
-    List<String> repeated(String option) {
-        List<String> argv = manifest.argv();
-        List<String> words = new ArrayList<>();
-        for (int i = 0; i < argv.size(); i++) {
-            if (argv.get(i).startsWith(option + "=")) {
-                words.add(argv.get(i));
-            } else if (i > 0 && argv.get(i - 1).equals(option)) {
-                words.addAll(List.of(option, argv.get(i)));
-            }
-        }
-        return words;
-    }
-
-    /** The option for the archive, unless that is the default one. */
-    private List<String> archive(Path folder) {
-        Path archive = directory.toAbsolutePath().resolve("../..").normalize();
-        return archive.equals(folder.resolve("results"))
-                ? List.of()
-                : List.of("--results", Launchers.argument(folder, archive));
+    /** Empty for the default archive. */
+    private Optional<String> otherArchive(Path folder) {
+        return Optional.of(directory.toAbsolutePath().resolve("../..").normalize())
+                .filter(archive -> !archive.equals(folder.resolve("results")))
+                .map(archive -> Launchers.argument(folder, archive));
     }
 }

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.RunInputs;
 import dev.glomers.runner.archive.RunManifest;
+import dev.glomers.runner.archive.RunRequest;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
@@ -70,31 +71,20 @@ record MissingSeeds(String text, List<String> command) {
     private static Optional<String> replacedFile(RunManifest base, RunManifest other) {
         boolean haveSamePaths = inputs(base).equals(inputs(other))
                 && base.source().equals(other.source())
-                && nodeOptions(base).equals(nodeOptions(other));
+                && RunRequest.of(base).nodes().equals(RunRequest.of(other).nodes());
         return base.provenance().entrySet().stream()
                 .filter(fact -> fact.getKey().contains(HASH))
                 .filter(fact ->
                         !fact.getValue().equals(other.provenance().getOrDefault(fact.getKey(), fact.getValue())))
                 .map(Map.Entry::getKey)
                 .filter(fact -> fact.endsWith("-jar" + HASH)
-                        || haveSamePaths && !base.argv().contains("--revision"))
+                        || haveSamePaths && RunRequest.of(base).revision().isEmpty())
                 .map(fact -> fact.substring(0, fact.indexOf(HASH)))
                 .findFirst();
     }
 
     private static Optional<List<Object>> inputs(RunManifest run) {
         return RunInputs.in(run.provenance()).map(inputs -> List.of(inputs.experiment(), inputs.paths()));
-    }
-
-    private static List<String> nodeOptions(RunManifest run) {
-        List<String> argv = run.argv();
-        List<String> words = new ArrayList<>();
-        for (int i = 1; i < argv.size(); i++) {
-            if (argv.get(i).startsWith("--node=") || argv.get(i - 1).equals("--node")) {
-                words.add(argv.get(i));
-            }
-        }
-        return words;
     }
 
     private static String afterReplacement(RunManifest base, String program) {

@@ -17,15 +17,44 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 final class DockerRunCommandTest {
     private static final String START = "docker run --rm -v \"$PWD/results:/results\" ";
-    private static final RunInputs SHIPPED =
-            new RunInputs(Path.of("echo.yaml"), List.of(), Optional.empty(), new TreeMap<>(), false);
+    private static final String IN_CLONE = "docker run --rm -v \"$PWD:/work\" ";
+    private static final String COMMIT = "0123456789abcdef0123456789abcdef01234567";
+    private static final Path PROJECT = Path.of("/home/ann/my work");
+    private static final List<String> EXAMPLE = List.of("--program", "echo");
+    private static final RunInputs SHIPPED = inputs("echo.yaml", List.of(), null, false);
 
-    /** The commands that begin with {@code docker run} or contain it, for a cell with the id {@code 1a}. */
+    private static RunInputs inputs(String experiment, List<Path> paths, @Nullable Path project, boolean isInContainer) {
+        return new RunInputs(
+                Path.of(experiment),
+                paths,
+                Optional.ofNullable(project),
+                Optional.of(COMMIT),
+                Optional.of(COMMIT),
+                List.of(),
+                isInContainer);
+    }
+
+    private static RunInputs inProject(String experiment) {
+        return inputs(experiment, List.of(PROJECT), PROJECT, false);
+    }
+
+    private static RerunCommands startedIn(Path folder, RunInputs inputs, String... argv) {
+        return only(ways("embedded", inputs, Map.of(RunManifest.FOLDER, folder.toString()), List.of(argv), EXAMPLE));
+    }
+
     private static List<RerunCommands> ways(String engine, RunInputs inputs, Map<String, String> facts, String argv) {
+        return ways(engine, inputs, facts, List.of(argv.split(" ", -1)), EXAMPLE);
+    }
+
+    /** The commands with {@code docker run}, for a test with the id {@code 1a} and these flags for its node. */
+    private static List<RerunCommands> ways(
+            String engine, RunInputs inputs, Map<String, String> facts, List<String> argv, List<String> node) {
         SortedMap<String, String> provenance = inputs.facts();
         provenance.putAll(facts);
         String harness = engine.equals("embedded") ? "bench 1.1.0" : "maelstrom 0.2.4";
@@ -39,7 +68,7 @@ final class DockerRunCommandTest {
                 harness,
                 provenance,
                 7,
-                List.of(argv.split(" ", -1)),
+                argv,
                 List.of(),
                 null,
                 Instant.EPOCH,
@@ -58,7 +87,7 @@ final class DockerRunCommandTest {
                 1L,
                 engine,
                 harness,
-                List.of("test", "-w", "echo", "--program", "echo"),
+                Stream.concat(Stream.of("test", "-w", "echo"), node.stream()).toList(),
                 0,
                 Instant.EPOCH,
                 Duration.ZERO,
@@ -72,7 +101,7 @@ final class DockerRunCommandTest {
                 null,
                 null);
         return RerunCommands.of(cell, manifest, Path.of("/results/echo/1")).stream()
-                .filter(way -> (way.glomers() + way.harness()).contains("docker run"))
+                .filter(way -> way.engine().equals(RerunCommands.DOCKER_RUN))
                 .toList();
     }
 
@@ -102,36 +131,83 @@ final class DockerRunCommandTest {
 
         assertEquals(
                 START + "-e MAELSTROM_PLOTS=all glomers-node:1-2 run echo --engine maelstrom --cell 1a --clock virtual"
-                        + " --seed 7 --fresh --harness-memory=300MiB --no-maelstrom-patch --quick",
+                        + " --seed 7 --fresh --harness-memory 300MiB --no-maelstrom-patch --quick",
                 way.glomers());
         assertFalse(way.note().contains("differ"), way.note());
     }
 
-    /** The run records no version, so its image knows only the old names of the engines. */
     @Test
-    void theUsersFilesAreMountedWhereTheyWereAndTheCellsNodeAlsoAsNode() {
-        SortedMap<Path, List<String>> nodes =
-                new TreeMap<>(Map.of(Path.of("/my work/a"), List.of("0", "1a"), Path.of("/my work/b"), List.of("1b")));
-        RunInputs inputs = new RunInputs(
-                Path.of("/my work/echo.yaml"), List.of(Path.of("/my work")), Optional.empty(), nodes, false);
-
-        RerunCommands way = only(ways("docker", inputs, Map.of("node a-sha256-as-built", "0"), "run echo.yaml"));
+    void onlyTheProjectIsMountedAndANodeOfMaelstromGetsItsPlace() {
+        RerunCommands way = only(ways(
+                "docker",
+                inProject(PROJECT + "/experiments/echo.yaml"),
+                Map.of(RunManifest.FOLDER, PROJECT.toString()),
+                List.of("run", "experiments/echo.yaml"),
+                List.of("--bin", "/node/Echo")));
 
         assertEquals(
-                START + "-v '/my work:/my work:ro' -v '/my work/a:/node:ro' -e GLOMERS_BUILDS=skip glomers"
-                        + " run '/my work/echo.yaml' --engine local --cell 1a --seed 7 --fresh",
+                IN_CLONE + "--tmpfs /node:exec,mode=1777 glomers run experiments/echo.yaml --engine maelstrom"
+                        + " --cell 1a --seed 7 --fresh",
                 way.glomers());
+        assertTrue(way.note().contains("a clone at the commit 0123456789ab."), way.note());
         assertTrue(way.note().contains("on the real clock, so the history will differ"), way.note());
     }
 
     @Test
-    void aFileThatWasMountedIntoAContainerIsExpectedInTheCurrentDirectory() {
-        Path file = Path.of("/echo.yaml");
-        RunInputs inputs = new RunInputs(file, List.of(file), Optional.empty(), new TreeMap<>(), true);
+    void everySpellingOfTheProjectLeadsToTheClone() {
+        String line = IN_CLONE + "glomers run echo --engine simulator --cell 1a --seed 7 --fresh --node ";
+        Path beside = PROJECT.resolveSibling("glomers");
+        RunInputs inputs = inProject("echo.yaml");
 
         assertEquals(
-                START
-                        + "-v \"$PWD\"/echo.yaml:/echo.yaml:ro glomers run /echo.yaml --engine simulator --cell 1a --seed 7 --fresh",
-                only(ways("embedded", inputs, Map.of(), "run /echo.yaml")).glomers());
+                line + "/work",
+                startedIn(beside, inputs, "run", "echo", "--node", "../my work").glomers());
+        assertEquals(
+                line + "3=/work/node.py",
+                startedIn(PROJECT, inputs, "run", "echo", "--node=3=" + PROJECT + "/node.py")
+                        .glomers());
+    }
+
+    @Test
+    void relativePathsKeepTheirMeaningAboveAndBelowTheProjectsRoot() {
+        RunInputs inputs = inProject(PROJECT + "/sub/echo.yaml");
+        String flags = " --engine simulator --cell 1a --seed 7 --fresh --node ";
+
+        assertEquals(
+                IN_CLONE + "-w /work/sub -e GLOMERS_RESULTS=/work/results glomers run echo.yaml" + flags + "..",
+                startedIn(PROJECT.resolve("sub"), inputs, "run", "echo.yaml", "--node", "..")
+                        .glomers());
+        assertEquals(
+                "docker run --rm -v \"$PWD:/work/my work\" -e 'GLOMERS_RESULTS=/work/my work/results' glomers run"
+                        + " 'my work/sub/echo.yaml'" + flags + "'my work'",
+                startedIn(Path.of("/home/ann"), inputs, "run", "my work/sub/echo.yaml", "--node", "my work")
+                        .glomers());
+    }
+
+    @Test
+    void aRevisionIsNamedByItsCommitSinceACloneHasOtherBranches() {
+        String line = startedIn(PROJECT, inProject("echo.yaml"), "run", "echo", "--revision", "my-branch")
+                .glomers();
+
+        assertTrue(line.endsWith(" --revision " + COMMIT), line);
+    }
+
+    @Test
+    void filesOutsideOfAnyProjectAreNeverMounted() {
+        RunInputs scattered = inputs("/a/b/echo.yaml", List.of(Path.of("/a/b"), Path.of("/c/d")), null, false);
+
+        RerunCommands way = startedIn(PROJECT, scattered, "run", "/a/b/echo.yaml");
+
+        assertEquals("", way.glomers());
+        assertTrue(way.note().contains("one repository"), way.note());
+    }
+
+    @Test
+    void aFileThatWasMountedIntoAContainerIsExpectedInTheCurrentDirectory() {
+        RunInputs inputs = inputs("/echo.yaml", List.of(Path.of("/echo.yaml")), Path.of("/"), true);
+
+        assertEquals(
+                IN_CLONE + "glomers run echo.yaml --engine simulator --cell 1a --seed 7 --fresh",
+                startedIn(Path.of("/work"), inputs, "run", "/echo.yaml").glomers());
     }
 }

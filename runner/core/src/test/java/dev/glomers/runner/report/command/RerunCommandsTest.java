@@ -144,6 +144,16 @@ final class RerunCommandsTest {
     }
 
     @Test
+    void maelstromsScriptGetsNoFlagThatOnlyTheSimulatorKnows() {
+        assertEquals("", harness(ways(1L, "test", "-w", "echo", "--bin", "/x", "--env", "A=1"), "local"));
+        assertEquals(
+                "\"$MAELSTROM_HOME\"/maelstrom test -w echo --bin /x --rate 5",
+                harness(
+                        ways(1L, "test", "-w", "echo", "--bin", "/x", "--clock", "real", "--no-strict", "--rate", "5"),
+                        "local"));
+    }
+
+    @Test
     void aFaultThatMaelstromDoesNotHaveLeavesTheBench() {
         List<RerunCommands> ways = ways(1L, "test", "-w", "echo", "--program", "echo", "--nemesis", "partition,reset");
         assertEquals(List.of("bench"), ways.stream().map(RerunCommands::engine).toList());
@@ -164,7 +174,7 @@ final class RerunCommandsTest {
                 "./glomers run experiments/broadcast.yaml --engine simulator --cell strategy=star --seed 4711 --fresh",
                 again("run", "experiments/broadcast.yaml"));
         assertEquals(
-                "./glomers run broadcast --engine simulator --cell strategy=star --seed 4711 --fresh --node './my node' --node=5=./kafka",
+                "./glomers run broadcast --engine simulator --cell strategy=star --seed 4711 --fresh --node './my node' --node 5=./kafka",
                 again("run", "--node", "./my node", "broadcast", "--node=5=./kafka", "--only", "5a"));
         assertEquals(
                 "./glomers run my/broadcast.yaml --engine simulator --cell strategy=star --seed 4711 --fresh --quick",
@@ -196,7 +206,14 @@ final class RerunCommandsTest {
         }
 
         RunInputs inImage =
-                new RunInputs(Path.of("broadcast.yaml"), List.of(), Optional.empty(), new TreeMap<>(), true);
+                new RunInputs(
+                Path.of("broadcast.yaml"),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                true);
         RunManifest run = manifest("local", inImage.facts(), "run", "broadcast");
         String first = RerunCommands.of(cell, run, RUN).get(0).glomers();
         assertTrue(first.startsWith("docker run "), first);
