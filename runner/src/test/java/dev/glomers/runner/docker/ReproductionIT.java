@@ -126,7 +126,7 @@ final class ReproductionIT {
     void theLineReproducesACellOfMaelstromWithTheUsersNode() throws Exception {
         writeNode();
 
-        glomers("--engine", "docker", "--image", MaelstromImage.name(), "--node", "./node/echo.sh")
+        glomers("--engine", "docker", "--image", MaelstromImage.underTest(), "--node", "./node/echo.sh")
                 .expect(0);
 
         Run run = run(mine);
@@ -206,7 +206,10 @@ final class ReproductionIT {
     private Command.Ended glomers(String... options) throws IOException, InterruptedException {
         List<String> line = new ArrayList<>(List.of("run", "echo.yaml", "--seed", "7"));
         line.addAll(List.of(options));
-        return Command.glomers(line.toArray(String[]::new)).in(mine).run();
+        return Command.glomers(line.toArray(String[]::new))
+                .withoutExports()
+                .in(mine)
+                .run();
     }
 
     /** Runs the line on the page of the run's last cell as it is printed, in another directory. */

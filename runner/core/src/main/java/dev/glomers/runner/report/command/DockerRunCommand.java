@@ -115,6 +115,9 @@ record DockerRunCommand(RecordedTest test, RunInvocation start, RunInputs inputs
         } else if (!inputs.isInContainer() && test.hasContainerPaths()) {
             sentences.add("If the image compiles the node with another version of its compiler, the history may differ.");
         }
+        if (!(test.node() instanceof RecordedTest.Example)) {
+            sentences.add("If the node depends on an exported variable, add it with -e.");
+        }
         return String.join(" ", sentences);
     }
 
