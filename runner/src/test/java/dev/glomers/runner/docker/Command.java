@@ -80,13 +80,6 @@ final class Command {
         return this;
     }
 
-    /** Leaves out the variables that a node would inherit, and that a {@code docker run} line does not pass on. */
-    Command withoutExports() {
-        String needed = "PATH|HOME|JAVA_HOME|TMPDIR|LANG|(LC|DOCKER|GLOMERS)_.*|(?i:.*_proxy)";
-        builder.environment().keySet().removeIf(name -> !name.matches(needed));
-        return this;
-    }
-
     Command in(Path folder) {
         builder.directory(folder.toFile());
         return this;

@@ -85,11 +85,7 @@ final class FreshCloneIT {
         String image = MaelstromImage.underTest();
         List<String> command = new ArrayList<>(List.of("run", EXPERIMENT, "--race-budget", "0", "--image", image));
         command.addAll(List.of(flags));
-        Command.glomers(command.toArray(String[]::new))
-                .withoutExports()
-                .in(project)
-                .run()
-                .expect(0);
+        Command.glomers(command.toArray(String[]::new)).in(project).run().expect(0);
         Path test = onlyTest(project);
         String line = Jsoup.parse(test.resolve("cell.html"))
                 .select("pre.command:matches(^docker run )")

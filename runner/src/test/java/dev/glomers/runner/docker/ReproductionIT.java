@@ -206,10 +206,7 @@ final class ReproductionIT {
     private Command.Ended glomers(String... options) throws IOException, InterruptedException {
         List<String> line = new ArrayList<>(List.of("run", "echo.yaml", "--seed", "7"));
         line.addAll(List.of(options));
-        return Command.glomers(line.toArray(String[]::new))
-                .withoutExports()
-                .in(mine)
-                .run();
+        return Command.glomers(line.toArray(String[]::new)).in(mine).run();
     }
 
     /** Runs the line on the page of the run's last cell as it is printed, in another directory. */
