@@ -129,11 +129,11 @@ class OwnMachineIT {
 
     @Test
     @Tag("long")
-    void aNodeInheritsTheVariableThatItReadsAndNoUnrelatedOne() throws IOException, InterruptedException {
+    void aNodeInheritsTheUsersVariablesAndNoneOfTheTerminal() throws IOException, InterruptedException {
         String flags = "--node-count 1 -- environment";
         List<String> seen = log(started(List.of("env", "FAN_OUT=3", "TZ=UTC"), flags), "n0");
         assertTrue(seen.get(0).startsWith("3 "), seen::toString);
-        assertEquals(seen, log(started(List.of("env", "UNRELATED=1", "TZ=UTC", "FAN_OUT=3"), flags), "n0"));
+        assertEquals(seen, log(started(List.of("env", "WINDOWID=1", "TZ=UTC", "FAN_OUT=3"), flags), "n0"));
     }
 
     @Test

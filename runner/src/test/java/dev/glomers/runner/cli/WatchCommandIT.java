@@ -126,7 +126,7 @@ final class WatchCommandIT {
     }
 
     @Test
-    void anEditedNodeInheritsTheVariablesThatItNowMentions() throws Exception {
+    void anEditedNodeGetsTheVariablesThatItNowReads() throws Exception {
         Path node = save("node.sh", echo(RIGHT));
         Path output = folder.resolve("output.log");
         ProcessBuilder command = new ProcessBuilder(

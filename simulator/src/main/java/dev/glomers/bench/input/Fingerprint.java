@@ -1,5 +1,9 @@
 package dev.glomers.bench.input;
 
+import java.util.HexFormat;
+import dev.glomers.bench.support.PrivateChecksums;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.glomers.bench.input.secret.Checksum;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.Role;
@@ -23,8 +27,8 @@ import java.util.regex.Pattern;
 /**
  * What the nodes of a role got from the machine on which their test ran.
  *
- * @param inherited the inherited variables that are only a locale, a switch or a small number, with their values
- * @param variables the checksums of the other inherited variables
+ * @param inherited the inherited variables that are a locale, a switch or a small number; only a locale is published
+ * @param variables the private checksums of the other inherited variables
  * @param files the checksums of the program, and of the code and the configuration near its scripts
  * @param build missing unless the experiment has built the image of the nodes
  */
@@ -66,7 +70,7 @@ record Fingerprint(
                         new TreeMap<>(),
                         ProgramFiles.loadedBy(process, plan).checksums(),
                         build);
-                inheritedBy(process, plan).forEach(print::add);
+                inheritedBy(process).forEach(print::add);
                 byRole.put(role.name(), print);
             }
         }
@@ -78,20 +82,33 @@ record Fingerprint(
     }
 
     private void add(String name, String value) {
-        if (OF_LOCALE.matcher(name).matches() || SWITCH.matcher(value).matches()) {
+        if (OF_LOCALE.matcher(name).matches()) {
             inherited.put(name, value);
+        } else if (SWITCH.matcher(value).matches()) {
+            inherited.put(name, asPrivate(value));
         } else {
-            variables.put(name, Checksum.ofExported(name, value));
+            variables.put(name, Checksum.ofSecret(value));
         }
     }
 
-    private static boolean inherits(Launch.AsProcess process, TestPlan plan) {
-        return plan.usesDate() && process.container().isEmpty();
+    /** Writes a value like a private checksum, so that only the raw file has it. The newline gives an empty value digits. */
+    private static String asPrivate(String value) {
+        return PrivateChecksums.mark(HexFormat.of().formatHex((value + "\n").getBytes(UTF_8)));
     }
 
-    private static SortedMap<String, String> inheritedBy(Launch.AsProcess process, TestPlan plan) {
+    /** The value of one of the {@link #inherited} variables. Empty if its raw file is missing or damaged. */
+    private static Optional<String> valueOf(String stored) {
+        if (!PrivateChecksums.areLeftOutOf(PrivateChecksums.published(stored))) {
+            return Optional.of(stored);
+        }
+        return PrivateChecksums.in(stored)
+                .filter(digits -> digits.length() % 2 == 0)
+                .map(digits -> new String(HexFormat.of().parseHex(digits), UTF_8).strip());
+    }
+
+    private static SortedMap<String, String> inheritedBy(Launch.AsProcess process) {
         SortedMap<String, String> all =
-                inherits(process, plan) ? process.command().inheritedVariables() : new TreeMap<>();
+                process.container().isEmpty() ? process.command().inheritedVariables() : new TreeMap<>();
         all.keySet().removeAll(process.environment().keySet());
         return all;
     }
@@ -111,7 +128,7 @@ record Fingerprint(
             Fingerprint stored = byRole.get(role.name());
             if (stored != null && role.launch() instanceof Launch.AsProcess process) {
                 stored.compareFiles(role.name(), process, plan, report);
-                roles.add(role.withLaunch(stored.withVariables(process, plan, shell, report)));
+                roles.add(role.withLaunch(stored.withVariables(process, shell, report)));
             } else {
                 roles.add(role);
             }
@@ -135,15 +152,19 @@ record Fingerprint(
     }
 
     private Launch withVariables(
-            Launch.AsProcess process, TestPlan plan, Map<String, String> shell, BiConsumer<Difference, String> report) {
-        // A test on the real clock has recorded no variables.
-        if (!inherits(process, plan) || inherited.isEmpty() && variables.isEmpty()) {
+            Launch.AsProcess process, Map<String, String> shell, BiConsumer<Difference, String> report) {
+        // Earlier releases have recorded no variables on the real clock.
+        if (process.container().isPresent() || (inherited.isEmpty() && variables.isEmpty())) {
             return process;
         }
-        SortedMap<String, String> given = new TreeMap<>(inherited);
+        SortedMap<String, String> given = new TreeMap<>();
+        SortedMap<String, String> checksums = new TreeMap<>(variables);
+        inherited.forEach((name, stored) ->
+                valueOf(stored).ifPresentOrElse(value -> given.put(name, value), () -> checksums.put(name, stored)));
         given.keySet().removeIf(name -> !name.matches("[^=\\x00]+"));
-        variables.forEach((name, checksum) -> {
-            String value = shell.get(name);
+        SortedMap<String, String> usual = inheritedBy(process);
+        checksums.forEach((name, checksum) -> {
+            String value = usual.containsKey(name) ? usual.get(name) : shell.get(name);
             if (value == null) {
                 report.accept(Difference.UNSET, name);
                 return;
@@ -153,7 +174,6 @@ record Fingerprint(
                 report.accept(Difference.VALUE, name);
             }
         });
-        SortedMap<String, String> usual = inheritedBy(process, plan);
         usual.forEach((name, value) -> {
             if (!value.equals(given.get(name))) {
                 boolean isWanted = InheritedVariables.isListed(name, shell);

@@ -96,10 +96,10 @@ public record PlanFacts(PreparedTest test) {
         checksums.forEachEntry((name, checksum) -> facts.put(prefix + name, Digest.marked(checksum.asString())));
     }
 
-    /** The variables of this process that the nodes get in virtual time, outside of images. */
+    /** The private checksums of the variables that the nodes get from this process. Services in images get none. */
     public SortedMap<String, String> inheritedVariables() {
         SortedMap<String, String> variables = inherited();
-        variables.replaceAll((name, value) -> Digest.marked(Checksum.ofExported(name, value)));
+        variables.replaceAll((name, value) -> Digest.marked(Checksum.ofSecret(value)));
         return variables;
     }
 

@@ -1,5 +1,8 @@
 package dev.glomers.runner.engine;
 
+import java.util.stream.Collectors;
+import dev.glomers.bench.process.program.InheritedVariables;
+import java.util.TreeMap;
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Capability;
@@ -203,11 +206,6 @@ public final class DockerEngine implements Engine {
     }
 
     @Override
-    public boolean passesVariables() {
-        return false;
-    }
-
-    @Override
     public LoadMonitor.Helpers helpers() {
         return cpu;
     }
@@ -252,6 +250,9 @@ public final class DockerEngine implements Engine {
             String script = "mkdir -p \"$0\" && cd \"$0\" && exec \"$@\" >" + CONSOLE + " 2>&1";
             // shell: runs a fixed script; the command stays a list of arguments
             List<String> harness = new ArrayList<>(List.of("/bin/sh", "-c", script, directory()));
+            if (isTraced()) {
+                harness.addAll(ImageConditions.beforeTracer(test.plan()));
+            }
             harness.addAll(tracer);
             harness.addAll(tracerOptions);
             harness.addAll(isTraced() ? ImageConditions.command() : List.of(ImagePaths.MAELSTROM));
@@ -308,8 +309,11 @@ public final class DockerEngine implements Engine {
     private CommandContainer container(PreparedTest test, Attempt attempt, List<String> harness) {
         HostConfig host = host();
         ContainerLaunch.mounts(test.plan()).ifPresent(mounts -> mount(mounts, host));
+        List<String> argv =
+                isTraced() ? ImageConditions.arguments(test.plan(), argv(test), Path.of(directory())) : argv(test);
         CommandContainer container = new CommandContainer(imageOfTests(), harness, host)
-                .withCommand(argv(test).toArray(String[]::new))
+                .withCommand(argv.toArray(String[]::new))
+                .withEnv(inheritedVariables(test.plan()))
                 .withLabel(RUN_LABEL, attempt.runId())
                 .withLabel(Docker.CELL_LABEL, attempt.label())
                 .withEnv(Maelstrom.HEAP, Long.toString(maelstrom.memory().harness()));
@@ -323,6 +327,24 @@ public final class DockerEngine implements Engine {
             container.addEnv(Maelstrom.STORAGE, "/tmp/storage");
         }
         return container;
+    }
+
+    /** The variables of this process for the user's nodes. The image has its own for its user and its programs. */
+    private static Map<String, String> inheritedVariables(TestPlan plan) {
+        Map<String, String> variables = plan.hasProcesses() ? InheritedVariables.of(System.getenv()) : new TreeMap<>();
+        variables.keySet().removeIf(name -> !InheritedVariables.isPortable(name));
+        ContainerLaunch.mounts(plan)
+                .ifPresent(mounts -> variables.replaceAll((name, value) -> inContainer(value, mounts)));
+        return variables;
+    }
+
+    /** Translates a value that is the path of a mounted file, or a list with such paths. */
+    private static String inContainer(String value, NodeMounts mounts) {
+        return Stream.of(value.split(":", -1))
+                .map(part -> part.startsWith(mounts.root().toString()) && mounts.has(Path.of(part))
+                        ? mounts.inContainer(Path.of(part)).toString()
+                        : part)
+                .collect(Collectors.joining(":"));
     }
 
     private HostConfig host() {

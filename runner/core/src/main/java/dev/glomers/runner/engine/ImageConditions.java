@@ -1,5 +1,8 @@
 package dev.glomers.runner.engine;
 
+import java.util.stream.Collectors;
+import dev.glomers.bench.process.os.ProcessFamily;
+import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.input.PreparedTest;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,14 +17,32 @@ import java.util.stream.IntStream;
  * is enough for another history.
  */
 final class ImageConditions {
-    /**
-     * The variables that differ between two containers of one image: Docker, its client, shells and the runner set
-     * them.
-     */
+    /** The variables that Docker, its client, shells and the image set for a container. The local engine withholds them too. */
     private static final List<String> INCIDENTAL_VARIABLES = List.of(
-            "HOSTNAME OLDPWD SHLVL _ TERM GLOMERS_COMMIT GLOMERS_FAMILY GLOMERS_BUILDS",
+            "HOSTNAME PWD OLDPWD SHLVL _ TERM GLOMERS_COMMIT GLOMERS_RESULTS MAELSTROM_HOME",
             "HTTP_PROXY HTTPS_PROXY FTP_PROXY ALL_PROXY NO_PROXY",
             "http_proxy https_proxy ftp_proxy all_proxy no_proxy");
+
+    /** The variables that the tracer, the harness or its JVM read. */
+    private static final List<String> HARNESS_VARIABLES = List.of(
+            "PATH",
+            "HOME",
+            "LANG",
+            "LC_ALL",
+            "GODEBUG",
+            "JAVA_HOME",
+            "JAVA_TOOL_OPTIONS",
+            "JDK_JAVA_OPTIONS",
+            "_JAVA_OPTIONS",
+            "MAELSTROM_OPTIONS",
+            "MAELSTROM_PATCH",
+            "MAELSTROM_PLOTS",
+            Maelstrom.HEAP,
+            Maelstrom.STORAGE,
+            ProcessFamily.VARIABLE);
+
+    /** A script in the test's directory, which exports all other variables, and then executes its arguments. */
+    private static final String NODE_STARTER = "start-node";
 
     private ImageConditions() {}
 
@@ -53,11 +74,40 @@ final class ImageConditions {
     }
 
     /**
+     * The command that executes the tracer, in the test's directory. It moves the variables that only nodes need into the
+     * {@link #NODE_STARTER}. Maelstrom's JVM then takes the same steps, whatever the user has exported.
+     */
+    static List<String> beforeTracer(TestPlan plan) {
+        String unset = "unset " + String.join(" ", INCIDENTAL_VARIABLES);
+        String write = "(umask 077; unset " + String.join(" ", HARNESS_VARIABLES)
+                + "; { export -p; echo 'exec \"$@\"'; } >" + NODE_STARTER + ")";
+        String kept = HARNESS_VARIABLES.stream()
+                .map(name -> "${NAME+\"NAME=$NAME\"}".replace("NAME", name))
+                .collect(Collectors.joining(" "));
+        String script = startsServices(plan)
+                ? unset + "; exec \"$@\""
+                : unset + "; " + write + " && exec env -i " + kept + " \"$@\"";
+        // shell: runs a fixed script; the command stays a list of arguments
+        return List.of("/bin/sh", "-c", script, "tracer");
+    }
+
+    /** The arguments of the harness, so that it starts the user's nodes with the {@link #NODE_STARTER}. */
+    static List<String> arguments(TestPlan plan, List<String> argv, Path directory) {
+        List<String> starter = List.of(directory.resolve(NODE_STARTER).toString());
+        return plan.hasProcesses() && !startsServices(plan) ? MaelstromCommand.throughShell(argv, starter) : argv;
+    }
+
+    /** The simulator in Maelstrom's place reads services from their file, and passes its own variables on to them. */
+    private static boolean startsServices(TestPlan plan) {
+        return ContainerLaunch.system(plan).isPresent();
+    }
+
+    /**
      * The command that the tracer runs, without Maelstrom's arguments. JVM options of the image's own come last, so
      * they win.
      */
     static List<String> command() {
-        String script = "unset " + String.join(" ", INCIDENTAL_VARIABLES)
+        String script = "unset " + ProcessFamily.VARIABLE
                 + "; export JAVA_TOOL_OPTIONS=\"$0${JAVA_TOOL_OPTIONS:+ $JAVA_TOOL_OPTIONS}\"; exec \"$@\"";
         // shell: runs a fixed script; the command stays a list of arguments
         return List.of("/bin/sh", "-c", script, String.join(" ", TracedJvm.IN_IMAGE), ImagePaths.MAELSTROM);

@@ -1,5 +1,7 @@
 package dev.glomers.runner.engine;
 
+import dev.glomers.bench.input.secret.Checksum;
+import dev.glomers.bench.process.program.InheritedVariables;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.jepsen.TracerReport;
 import dev.glomers.bench.plan.NetworkMode;
@@ -8,7 +10,6 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.cache.UsedFiles;
 import dev.glomers.bench.process.os.OrphanedProcesses;
 import dev.glomers.bench.process.os.ProcessFamily;
-import dev.glomers.bench.process.program.TerminalVariables;
 import dev.glomers.bench.process.tracer.RealClockIsolation;
 import java.io.File;
 import java.io.IOException;
@@ -105,6 +106,13 @@ public final class LocalEngine implements Engine {
         facts.put("maelstrom", executable.toString());
         noteOfImage("SHA256").ifPresent(hash -> facts.put("maelstrom-sha256", hash));
         return facts;
+    }
+
+    /** Outside our image, Maelstrom's own JVM has the inherited variables, so they change the histories of our programs too. */
+    @Override
+    public List<Object> conditions() {
+        String variables = isInImage() ? "" : inheritedVariables().toString();
+        return List.of(Engine.super.conditions(), Checksum.ofSecret(variables));
     }
 
     /** The text of a file that the build of our image has left beside Maelstrom. */
@@ -223,7 +231,9 @@ public final class LocalEngine implements Engine {
     /** Returns the harness's exit code. */
     private int run(PreparedTest test, Attempt attempt, List<String> tracer)
             throws IOException, InterruptedException, TimeoutException {
-        ProcessBuilder process = process(attempt, attempt.directory());
+        // The simulator in Maelstrom's place needs our own variables, and withholds them from its nodes.
+        Map<String, String> variables = isBench() && !isTraced() ? System.getenv() : inheritedVariables();
+        ProcessBuilder process = process(attempt, attempt.directory(), variables);
         if (Maelstrom.needsStorage(test)) {
             Path storage = Files.createDirectories(
                     attempt.directory().resolve("storage").toAbsolutePath());
@@ -244,12 +254,13 @@ public final class LocalEngine implements Engine {
             throw new IOException(ImagePaths.WORK + " can't be written; with --read-only, add --tmpfs /work:mode=1777");
         }
         try (ImageDirectory directory = ImageDirectory.create()) {
-            ProcessBuilder process = process(attempt, directory.path());
+            ProcessBuilder process = process(attempt, directory.path(), inheritedVariables());
             process.environment().putAll(ImageConditions.variables(maelstrom, test, directory.path()));
-            List<String> command = new ArrayList<>(tracer);
+            List<String> command = new ArrayList<>(ImageConditions.beforeTracer(test.plan()));
+            command.addAll(tracer);
             command.addAll(List.of("-f", directory.writeHosts(test).toString()));
             command.addAll(ImageConditions.command());
-            command.addAll(argvOfHarness(test));
+            command.addAll(ImageConditions.arguments(test.plan(), argvOfHarness(test), directory.path()));
             try {
                 return await(test, process.command(command), attempt);
             } finally {
@@ -258,12 +269,18 @@ public final class LocalEngine implements Engine {
         }
     }
 
-    private ProcessBuilder process(Attempt attempt, Path directory) {
+    /** Maelstrom passes its whole environment on to the nodes, so it gets only what they inherit. */
+    private static Map<String, String> inheritedVariables() {
+        return InheritedVariables.of(System.getenv());
+    }
+
+    private ProcessBuilder process(Attempt attempt, Path directory, Map<String, String> variables) {
         ProcessBuilder process = new ProcessBuilder()
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(attempt.console().toFile())
                 .redirectInput(NOTHING);
+        InheritedVariables.replace(process.environment(), variables);
         process.environment()
                 .put(Maelstrom.HEAP, Long.toString(maelstrom.memory().harness()));
         process.environment().putAll(maelstrom.patch().variables());
@@ -291,7 +308,6 @@ public final class LocalEngine implements Engine {
             options.addAll(processorOptions(isTraced() ? 1 : processors, environment));
         }
         if (isTraced()) {
-            TerminalVariables.removeFrom(environment);
             options.addAll(TracedJvm.harnessOptions(maelstrom.memory().harness()));
             environment.merge(
                     "JAVA_TOOL_OPTIONS", String.join(" ", TracedJvm.EVERYWHERE), (users, ours) -> users + " " + ours);
@@ -343,15 +359,6 @@ public final class LocalEngine implements Engine {
 
         String restore = before.isEmpty() ? "unset " + JAVA_OPTIONS : "export " + JAVA_OPTIONS + "=\"$0\"";
         // shell: runs a fixed script; the node's command stays a list of arguments
-        List<String> shell = List.of("/bin/sh", "-c", restore + "; exec \"$@\"", before);
-        List<String> changed = new ArrayList<>(argv);
-        String node = changed.set(changed.indexOf("--bin") + 1, shell.get(0));
-        if (!changed.contains("--")) {
-            changed.add("--");
-        }
-        int arguments = changed.indexOf("--") + 1;
-        changed.add(arguments, node);
-        changed.addAll(arguments, shell.subList(1, shell.size()));
-        return changed;
+        return MaelstromCommand.throughShell(argv, List.of("-c", restore + "; exec \"$@\"", before));
     }
 }

@@ -63,6 +63,19 @@ public final class MaelstromCommand {
         return hasAllOptions ? Optional.of(argv) : Optional.empty();
     }
 
+    /** Changes the arguments of a harness, so that it starts its nodes with a shell that has these words before their command. */
+    static List<String> throughShell(List<String> argv, List<String> words) {
+        List<String> changed = new ArrayList<>(argv);
+        String node = changed.set(changed.indexOf("--bin") + 1, DirectoryShell.PROGRAM.toString());
+        if (!changed.contains("--")) {
+            changed.add("--");
+        }
+        int arguments = changed.indexOf("--") + 1;
+        changed.add(arguments, node);
+        changed.addAll(arguments, words);
+        return changed;
+    }
+
     private static PlanFlags.Node node(TestPlan plan, Path launcher, boolean isMounted) {
         if (plan.nodeRoles().get(0).launch() instanceof Launch.InThisJvm program) {
             return executable(launcher, program.command());

@@ -57,7 +57,8 @@ public record ProcessFamily(Process root, String name, boolean isLeader) {
         Optional<Path> setsid = SETSID.stream().filter(Files::isExecutable).findFirst();
         setsid.ifPresent(path -> command.add(0, path.toString()));
         String name = ProcessOwner.self() + "#" + COUNT.incrementAndGet();
-        builder.environment().merge(VARIABLE, name, (outer, own) -> outer + " " + own);
+        String outer = System.getenv(VARIABLE);
+        builder.environment().put(VARIABLE, outer == null ? name : outer + " " + name);
         try {
             return new ProcessFamily(builder.command(command).start(), name, setsid.isPresent());
         } catch (IOException e) {

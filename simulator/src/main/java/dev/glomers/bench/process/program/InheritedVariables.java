@@ -1,86 +1,99 @@
 package dev.glomers.bench.process.program;
 
-import dev.glomers.bench.support.RunScope;
-import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Decides which environment variables of this JVM a node in virtual time inherits.
+ * Decides which exported variables a node inherits, on every engine and clock. Tests record exactly these.
  *
- * <p>Any variable can change a history, even one that the node never reads: it moves the stack, and a runtime that
- * copies the environment collects its garbage at another moment. But nodes may be configured by variables that the user
- * has exported. So a node inherits the variables of runtimes and servers, those that its own files mention, and those
- * that the user lists. docs/machine.md states the rule.
+ * <p>Nobody can tell which variables a program reads, and even one that it never reads can change a history: a runtime that
+ * copies the environment collects its garbage at another moment. So a node inherits all variables but those on fixed lists.
+ * If the lists miss a variable, that costs only reuse. docs/machine.md states the rule.
  */
 public final class InheritedVariables {
-    /** The user lists further names in this variable, separated by commas. A star matches any text. */
+    /** The user lists withheld variables that nodes need in this variable, separated by commas. A star matches any text. */
     private static final String LIST = "GLOMERS_INHERIT";
 
-    /** These are read by code that is installed on the machine, rather than by the node's own files. */
-    private static final Pattern OF_RUNTIMES = Pattern.compile("PATH|HOME|USER|LOGNAME|LANG|LANGUAGE|TZ|CLASSPATH"
-            + "|VIRTUAL_ENV|CONDA_PREFIX|GLIBC_TUNABLES|LONGEST_CALCULATION|DATABASE_URL|DEBUG|[A-Z]+SAN_OPTIONS"
-            + "|XDG_(CACHE|CONFIG|DATA)_HOME|GO(ROOT|PATH|FLAGS|CACHE|MODCACHE|PROXY|TOOLCHAIN|WORK|ENV|COVERDIR"
-            + "|DEBUG|GC|MEMLIMIT|MAXPROCS|TRACEBACK|EXPERIMENT|RACE)|PG[A-Z]+"
-            + "|(PYTHON|RUBY|PERL|RUST|OCAML|GHC).*"
-            + "|(LC|LD|MALLOC|OMP|SSL_CERT|OPENSSL|JAVA|_JAVA|JDK|JVM|NODE|DENO|BUN|CGO|CARGO|TOKIO|GEM|BUNDLE|ERL"
-            + "|ELIXIR|MIX|DOTNET|ASPNETCORE|LUA|JULIA|PHP|UV|ASDF|MISE|PYENV|RBENV|VOLTA|NIX_LD|COVERAGE|LLVM_PROFILE"
-            + "|SPRING|QUARKUS|MICRONAUT|FLASK|DJANGO|UVICORN|GUNICORN|RAILS|RACK|GIN|GRPC|ANTITHESIS"
-            + "|ETCD|CONSUL|NATS|KAFKA|ZOO|RABBITMQ|MYSQL|MARIADB|REDIS)_.*|NIX_LD");
+    /** The settings of Glomers itself. A proxy would also get the requests that nodes send to each other. */
+    private static final Pattern OF_COMMAND = Pattern.compile("GLOMERS_.*|MAELSTROM_HOME|BENCH_HEAP_MIB|TMPDIR"
+            + "|DOCKER_(CERT_PATH|CONFIG|CONTEXT|HOST|TLS_.*)|(?i:(https?|ftp|all|no)_proxy)");
 
-    private static final Pattern OF_SESSION = Pattern.compile("PATH|USER|LOGNAME|LANG|LANGUAGE|LC_.*|TZ");
+    /** Some shells drop other names, so they would not reach the nodes of every engine. */
+    private static final Pattern SHELL_NAME = Pattern.compile("[A-Za-z_]\\w*");
 
-    /** Each command is examined once, so that all tests of a run or hunt get the same variables. */
-    private static final RunScope.Key<Map<String, Set<String>>> BY_COMMAND = RunScope.map();
+    private static final Pattern OF_SESSION = Pattern.compile("PATH|HOME|USER|LOGNAME|LANG|LANGUAGE|LC_.*|TZ");
+
+    private static final Pattern OF_MACHINE = Pattern.compile("PATH|HOME|USER|LOGNAME|HOSTNAME|SHELL|TMPDIR|LANG"
+            + "|GOROOT|PYTHONHOME|VIRTUAL_ENV|(CARGO|GEM|JAVA|MAELSTROM|RUSTUP)_HOME|(JAVA_TOOL|JDK_JAVA|_JAVA)_OPTIONS"
+            + "|NODE_(CDS|JAR)|BENCH_JAR|(LC|LD|DYLD|DOCKER|XDG|CONDA)_.*");
 
     private InheritedVariables() {}
 
-    /** The names that a node with these words and this working directory inherits from this JVM. */
-    static Set<String> of(List<String> words, Path directory) {
-        String command = directory + "\0" + String.join("\0", words);
-        return BY_COMMAND.current().computeIfAbsent(command, first -> of(words, directory, System.getenv()));
+    /** The variables that a node inherits from a process with this environment. */
+    public static SortedMap<String, String> of(Map<String, String> environment) {
+        Pattern listed = listedIn(environment);
+        SortedMap<String, String> inherited = new TreeMap<>(environment);
+        inherited.remove(LIST);
+        inherited
+                .keySet()
+                .removeIf(name ->
+                        isWithheld(name, environment) && !listed.matcher(name).matches());
+        inherited.computeIfPresent("PATH", (name, path) -> withoutRepetitions(path));
+        return inherited;
     }
 
-    static Set<String> of(List<String> words, Path directory, Map<String, String> environment) {
-        Pattern listed = patternOf(environment.getOrDefault(LIST, ""));
-        Set<String> inherited = new TreeSet<>();
-        List<String> undecided = new ArrayList<>();
-        for (String name : new TreeMap<>(environment).keySet()) {
-            if (!name.equals(LIST)
-                    && (listed.matcher(name).matches()
-                            || OF_RUNTIMES.matcher(name).matches())) {
-                inherited.add(name);
-            } else if (!name.equals(LIST) && !name.equals("HOSTNAME") && !TerminalVariables.contains(name)) {
-                undecided.add(name);
+    /**
+     * Leaves exactly these variables in the environment of a new process. An unchanged one keeps its bytes, which Java would
+     * lose if they are not valid in its encoding.
+     */
+    public static void replace(Map<String, String> environment, Map<String, String> variables) {
+        environment.keySet().removeIf(name -> !variables.containsKey(name));
+        variables.forEach((name, value) -> {
+            if (!value.equals(environment.get(name))) {
+                environment.put(name, value);
             }
-        }
-        if (!undecided.isEmpty()) {
-            MentionedNames mentioned = new MentionedNames(undecided);
-            mentioned.searchText(String.join(" ", words));
-            ProgramSources.of(words, directory).forEach(mentioned::searchFile);
-            inherited.addAll(mentioned.found());
-        }
-        return inherited;
+        });
+    }
+
+    private static boolean isWithheld(String name, Map<String, String> environment) {
+        return TerminalVariables.contains(name)
+                || SchedulerVariables.contains(name, environment)
+                || OF_COMMAND.matcher(name).matches()
+                || !isShellName(name);
+    }
+
+    /** A shell within a shell, as in tmux or an editor, adds the directories of the user's profile once more. */
+    private static String withoutRepetitions(String path) {
+        return String.join(":", new LinkedHashSet<>(List.of(path.split(":", -1))));
+    }
+
+    private static boolean isShellName(String name) {
+        return SHELL_NAME.matcher(name).matches();
     }
 
     /** Whether the user has asked that nodes inherit this variable. */
     public static boolean isListed(String name, Map<String, String> environment) {
-        return patternOf(environment.getOrDefault(LIST, "")).matcher(name).matches();
+        return listedIn(environment).matcher(name).matches();
     }
 
     /** Whether a variable only says who has logged in, and where. */
     public static boolean isOfSession(String name) {
-        return OF_SESSION.matcher(name).matches() || name.equals("HOME");
+        return OF_SESSION.matcher(name).matches();
     }
 
-    private static Pattern patternOf(String list) {
+    /** Whether a variable can follow a node into a container. Those that describe this machine's user and programs cannot. */
+    public static boolean isPortable(String name) {
+        return isShellName(name) && !OF_MACHINE.matcher(name).matches();
+    }
+
+    private static Pattern listedIn(Map<String, String> environment) {
         List<String> alternatives = new ArrayList<>();
-        for (String name : list.split(",", -1)) {
+        for (String name : environment.getOrDefault(LIST, "").split(",", -1)) {
             alternatives.add(Pattern.quote(name.strip()).replace("*", "\\E.*\\Q"));
         }
         return Pattern.compile(String.join("|", alternatives));

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -26,7 +25,7 @@ import java.util.stream.Stream;
  * @param starter the words of a program that starts the command; empty if the command starts directly
  * @param namedIn the user's working directory
  * @param directory the working directory of the node
- * @param environment variables in addition to those of this JVM
+ * @param environment variables in addition to the {@link InheritedVariables}
  * @param variables empty until the command belongs to a particular node
  * @param assertions the file for the node's assertions, in the format of Antithesis' SDKs
  * @param recorded the variables that a replay passes on in place of those of this JVM
@@ -148,46 +147,33 @@ public record NodeCommand(
      * @param storage as the node sees it
      */
     public ProcessBuilder process(List<String> words, Path storage) throws IOException {
-        return process(words, storage, inherited -> {});
+        return process(words, storage, inheritedVariables());
     }
 
     /**
-     * The same for a node in virtual time, which inherits only the {@link InheritedVariables}.
+     * The same for a node in virtual time.
      *
      * @param defaults replace inherited variables, but not those of this command
      */
     public ProcessBuilder reproducibleProcess(List<String> words, Path storage, Map<String, String> defaults)
             throws IOException {
-        return process(words, storage, inherited -> {
-            inherited.keySet().retainAll(inheritedVariables().keySet());
-            recorded.ifPresent(inherited::putAll);
-            inherited.putAll(defaults);
-        });
+        SortedMap<String, String> inherited = inheritedVariables();
+        inherited.putAll(defaults);
+        return process(words, storage, inherited);
     }
 
-    /** The variables of this JVM that {@link #reproducibleProcess} passes on. */
+    /** The variables that the node gets from this JVM, or from the test that it replays. */
     public SortedMap<String, String> inheritedVariables() {
-        if (recorded.isPresent()) {
-            return new TreeMap<>(recorded.get());
-        }
-        List<String> own =
-                Stream.concat(Stream.of(program.toString()), arguments.stream()).toList();
-        SortedMap<String, String> inherited = new TreeMap<>(System.getenv());
-        inherited.keySet().retainAll(InheritedVariables.of(own, directory));
-        return inherited;
+        return recorded.isPresent() ? new TreeMap<>(recorded.get()) : InheritedVariables.of(System.getenv());
     }
 
     /** The same as {@link #reproducibleProcess} for a node in a container image, which inherits nothing. */
     public ProcessBuilder containedProcess(List<String> words, Path storage, Map<String, String> defaults)
             throws IOException {
-        return process(words, storage, inherited -> {
-            inherited.clear();
-            inherited.putAll(defaults);
-        });
+        return process(words, storage, defaults);
     }
 
-    private ProcessBuilder process(List<String> words, Path storage, Consumer<Map<String, String>> adjustInherited)
-            throws IOException {
+    private ProcessBuilder process(List<String> words, Path storage, Map<String, String> inherited) throws IOException {
         if (!Files.isDirectory(directory)) {
             throw new IOException("Cannot run " + program + " in " + directory
                     + ", because there is no such directory. Create it, or choose another working directory.");
@@ -195,7 +181,7 @@ public record NodeCommand(
         ShellSecrets.noteLaunch(arguments);
         ProcessBuilder builder = new ProcessBuilder(words).directory(directory.toFile());
         Map<String, String> all = builder.environment();
-        adjustInherited.accept(all);
+        InheritedVariables.replace(all, inherited);
         environment.forEach((name, value) -> all.put(name, filled(value, storage.toAbsolutePath())));
         all.put(STORAGE, storage.toAbsolutePath().toString());
         variables.ifPresent(known -> known.addTo(all));

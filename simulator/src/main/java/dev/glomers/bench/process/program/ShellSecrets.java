@@ -16,8 +16,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * The secrets that come from the user's shell: exported variables, and the credentials on a command line. Builds inherit all
- * variables, and so do the nodes of some engines, so all are masked, whichever of them a test uses.
+ * The secrets that come from the user's shell: exported variables, and the credentials on a command line. Builds and nodes
+ * inherit nearly all variables, so all are masked, whichever of them a test uses.
  */
 public final class ShellSecrets {
     /** These describe a job of a CI system or a scheduler. Reports have some of their values, such as the commit. */

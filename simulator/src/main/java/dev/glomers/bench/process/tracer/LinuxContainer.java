@@ -1,5 +1,6 @@
 package dev.glomers.bench.process.tracer;
 
+import dev.glomers.bench.process.program.InheritedVariables;
 import dev.glomers.bench.process.image.ImageHandover;
 import dev.glomers.bench.process.os.OwnedDirectories;
 import dev.glomers.bench.process.os.ProcessOwner;
@@ -24,7 +25,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,10 +37,6 @@ public record LinuxContainer(String image, String id) {
     public static final String IMAGE = "glomers";
     /** The tracer of the image. */
     public static final String TRACER = "/opt/glomers/tracer/build/virtual-time";
-
-    /** The variables that describe the programs and directories of one machine. */
-    private static final Pattern OF_THE_MACHINE = Pattern.compile("HOME|HOSTNAME|SHELL|TMPDIR|LANG|PATH|.*_HOME"
-            + "|GOROOT|VIRTUAL_ENV|(LC|LD|DYLD|_JAVA|JAVA|JDK|DOCKER|XDG|CONDA)_.*|.*[^A-Za-z0-9_].*");
 
     /** Starts the newest Java of the image, and gives it to the nodes too, since the Mac's JDK may have compiled them. */
     private static final String NEWEST_JAVA = """
@@ -149,7 +145,7 @@ public record LinuxContainer(String image, String id) {
         options.add("--env=MAELSTROM_HOME=");
         for (String name : new TreeSet<>(variables.keySet())) {
             boolean leadsElsewhere = name.endsWith("PATH") && !isShared(variables.getOrDefault(name, ""));
-            if (!OF_THE_MACHINE.matcher(name).matches() && !leadsElsewhere) {
+            if (InheritedVariables.isPortable(name) && !leadsElsewhere) {
                 options.add("--env=" + name);
             }
         }

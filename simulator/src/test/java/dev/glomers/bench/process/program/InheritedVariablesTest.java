@@ -1,86 +1,87 @@
 package dev.glomers.bench.process.program;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import dev.glomers.checkers.text.Secret;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class InheritedVariablesTest {
-    private static final Path ELSEWHERE = Path.of("/nonexistent");
+    private static final String OWN = "PATH=/opt/bin:/usr/bin HOME=/home/ada LANG=C.UTF-8 ECHO_STYLE=wrong";
 
-    @TempDir
-    Path directory;
-
-    private static Set<String> inherited(List<String> words, String... names) {
+    /** @param assignments words such as {@code NAME=value}, or {@code NAME} for any value */
+    private static Map<String, String> environment(String assignments) {
         Map<String, String> environment = new TreeMap<>();
-        List.of(names).forEach(name -> environment.put(name, "1"));
-        return InheritedVariables.of(words, ELSEWHERE, environment);
-    }
-
-    private String write(String name, String content) throws IOException {
-        Files.createDirectories(directory.resolve(name).resolveSibling(""));
-        return Files.writeString(directory.resolve(name), content, ISO_8859_1).toString();
-    }
-
-    @Test
-    void theVariablesOfRuntimesAreInheritedAndOthersAreNot() {
-        assertEquals(
-                Set.of("PATH", "CLASSPATH", "GOGC", "NODE_PATH"),
-                inherited(List.of("true"), "PATH", "CLASSPATH", "GOGC", "NODE_PATH", "GOOGLE_KEY", "GITHUB_RUN_ID"));
-    }
-
-    @Test
-    void aScriptInheritsWhatItAndItsModulesMentionButNotWhatItsLogsMention() throws IOException {
-        String script = write("node.py", "os.environ['BUG']; DEBUGGER = ASCII; os.getenv('TERM')");
-        write("lib/settings.py", "Settings(env_prefix='APP_')");
-        write("store/latest/n0.py", "LOGGED");
-        write("n0.log", "LOGGED");
-        assertEquals(
-                Set.of("BUG", "APP_PORT"),
-                inherited(List.of("python3", script), "BUG", "APP_PORT", "CI", "TERM", "LOGGED"));
-    }
-
-    @Test
-    void aNameIsFoundAmongTheConstantsOfABinaryAndAcrossChunks() throws IOException {
-        String code = "\u007fELF\0" + "\u0090".repeat(65_526);
-        String binary = write("node", code + "nilFAN_OUTEOF\u0090CI\u0090 okBUGtrue");
-        write("unrelated.py", "UNRELATED");
-        assertEquals(Set.of("FAN_OUT", "BUG"), inherited(List.of(binary), "FAN_OUT", "BUG", "CI", "UNRELATED"));
-    }
-
-    @Test
-    void aJarIsSearchedInTheDirectoryThatAShellEnters() throws IOException {
-        try (ZipOutputStream jar = new ZipOutputStream(Files.newOutputStream(directory.resolve("node.jar")))) {
-            jar.putNextEntry(new ZipEntry("Node.class"));
-            jar.write("\u00ca\u00fe\0\1\0\3BUG\1".getBytes(ISO_8859_1));
+        for (String word : assignments.strip().split("\\s+", -1)) {
+            String[] parts = word.split("=", 2);
+            environment.put(parts[0], parts.length == 2 ? parts[1] : "1");
         }
-        List<String> words = DirectoryShell.arguments(directory, new TreeMap<>(), List.of("java", "-jar", "node.jar"));
-        assertEquals(Set.of("BUG"), inherited(words, "BUG", "UNRELATED"));
+        return environment;
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "_ PWD OLDPWD SHLVL SHELL TERM COLORTERM LS_COLORS WINDOWID GNOME_TERMINAL_SCREEN VTE_VERSION DISPLAY",
+                "TMUX TMUX_PANE TERM_PROGRAM VSCODE_IPC_HOOK_CLI GIT_ASKPASS PATH=/opt/bin:/opt/bin:/usr/bin:/opt/bin",
+                "TERM_SESSION_ID ITERM_SESSION_ID LC_TERMINAL XPC_SERVICE_NAME __CFBundleIdentifier TMPDIR",
+                "SSH_CLIENT SSH_CONNECTION SSH_TTY MAIL XDG_SESSION_ID DBUS_SESSION_BUS_ADDRESS BASH_FUNC_module%%",
+                "SLURM_JOB_ID SLURM_ARRAY_TASK_ID SLURMD_NODENAME SRUN_DEBUG HOSTNAME ENVIRONMENT=BATCH ZE_AFFINITY_MASK",
+                "JOB_COMPLETION_INDEX KUBERNETES_SERVICE_HOST KUBERNETES_PORT_443_TCP NODE_NAME MY_DB_SERVICE_HOST"
+                        + " MY_DB_SERVICE_PORT_SQL MY_DB_PORT=tcp://10.0.0.7:5432 MY_DB_PORT_5432_TCP_PORT",
+                "CI GITHUB_ACTIONS GITHUB_OUTPUT RUNNER_TRACKING_ID ACTIONS_ORCHESTRATION_ID ImageVersion STATS_VMFE"
+                        + " GOROOT_1_23_X64 ANDROID_NDK INVOCATION_ID JOURNAL_STREAM SYSTEMD_EXEC_PID",
+                "GITLAB_CI CI_NODE_INDEX CI_JOB_TOKEN FF_NETWORK_PER_BUILD RUNNER_TEMP_PROJECT_DIR DOCKER_TLS_CERTDIR",
+                "JENKINS_SERVER_COOKIE HUDSON_COOKIE BUILD_TAG EXECUTOR_NUMBER NODE_NAME WORKSPACE STAGE_NAME GIT_COMMIT"
+                        + " RUN_TESTS_DISPLAY_URL",
+                "MAVEN_CMD_LINE_ARGS MAVEN_PROJECTBASEDIR MAKEFLAGS MAKELEVEL",
+                "GLOMERS_RESULTS GLOMERS_FAMILY DOCKER_HOST http_proxy NO_PROXY"
+            })
+    void noTerminalLoginOrSchedulerChangesWhatANodeInherits(String added) {
+        assertEquals(environment(OWN), InheritedVariables.of(environment(OWN + " " + added)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "TERM_LIMIT TERMINATE_AFTER SESSION_TIMEOUT SSH_PORT LINES_PER_BATCH RUNNER_THREADS BUILD_MODE JOB_COUNT",
+                "NODE_NAME WORKSPACE STATS_MS FF_FAST_PATH ENVIRONMENT=BATCH DB_SERVICE_HOST DB_PORT=5432 lower_case"
+            })
+    void settingsWithSimilarNamesAreInherited(String settings) {
+        assertEquals(environment(settings), InheritedVariables.of(environment(settings)));
     }
 
     @Test
-    void theUserCanListMoreVariables() {
-        Map<String, String> environment =
-                Map.of("GLOMERS_INHERIT", "AWS_*, TERM", "AWS_REGION", "", "TERM", "", "UNRELATED", "");
-        assertEquals(Set.of("AWS_REGION", "TERM"), InheritedVariables.of(List.of("true"), ELSEWHERE, environment));
+    void aJobKeepsTheSettingsThatOnlyResembleThoseOfItsScheduler() {
+        String settings = "ENVIRONMENT=staging STATS_INTERVAL DB_PORT=5432";
+        String markers = " SLURM_JOB_ID GITHUB_ACTIONS KUBERNETES_SERVICE_HOST";
+
+        assertEquals(environment(settings), InheritedVariables.of(environment(settings + markers)));
     }
 
     @Test
-    void theFilesOfADirectoryThatAllUsersShareAreNoPartOfAProgram() throws IOException {
-        write("other.py", "UNRELATED");
-        List<String> command = List.of("true", "-k", directory.toString());
-        assertEquals(Set.of("UNRELATED"), inherited(command, "UNRELATED"));
-        Files.setAttribute(directory, "unix:mode", Integer.parseInt("1777", 8));
-        assertEquals(Set.of(), inherited(command, "UNRELATED"));
+    void theUserCanListWithheldVariables() {
+        Map<String, String> shell = environment("GLOMERS_INHERIT=GITHUB_*,TERM GITHUB_SHA TERM SHLVL");
+
+        assertEquals(environment("GITHUB_SHA TERM"), InheritedVariables.of(shell));
+    }
+
+    @Test
+    void aContainerGetsSettingsButNotTheProgramsOfThisMachine() {
+        assertTrue(List.of("JAVA_OPTS", "APP_HOME", "PYTHONPATH", "TZ").stream().allMatch(InheritedVariables::isPortable));
+        assertFalse(List.of("PATH", "JAVA_HOME", "LD_PRELOAD").stream().anyMatch(InheritedVariables::isPortable));
+    }
+
+    @Test
+    void anInheritedValueIsMaskedEvenIfItsNameResemblesThatOfATerminal() {
+        List<Secret> masked = ShellSecrets.exported(environment("SESSION_SEED=k3x9q7w2z TERM_SESSION_ID=w0t0p0a1b2"));
+
+        assertEquals(List.of("SESSION_SEED"), masked.stream().map(Secret::name).toList());
     }
 }
