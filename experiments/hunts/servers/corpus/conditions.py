@@ -12,7 +12,6 @@ from systems import SERVERS
 
 CONDITIONS = ("quiet", "busy", "elsewhere")
 EXTRA_MOUNTS = 20
-UNRELATED_VARIABLE = "AN_UNRELATED_VARIABLE"
 # Runs in a new mount namespace. The arguments are a number of directories below $TMPDIR, and the command.
 MOUNT_AND_RUN = """
 mount -t tmpfs tmpfs "$TMPDIR" || exit
@@ -38,7 +37,7 @@ def establish(condition: str, work: Path, busy_loops: int) -> Iterator[Setting]:
     if condition == "elsewhere":
         temporary = work / "elsewhere" / "another-tmp"
         temporary.mkdir(parents=True, exist_ok=True)
-        environment = {"TMPDIR": str(temporary), UNRELATED_VARIABLE: "that no server reads"}
+        environment = {"TMPDIR": str(temporary), "TERM_SESSION_ID": "of another terminal"}
         # The path is as long as the usual one, because its length changes what a program allocates, and so may change a history.
         yield Setting(copy_of_servers(work / "a" / "b" / "sub"), with_other_mounts(), environment)
     else:

@@ -97,10 +97,10 @@ final class SharedFailuresIT {
                 response,
                 "tools of colleague/own-python",
                 ": DOTNET_NOLOGO, USER.",
-                ": PATH.",
                 ": app.py.")) {
             assertTrue(replay.contains(part), part + " in " + replay);
         }
+        assertFalse(replay.contains("PATH"), "the published plan confirms no guess of a value: " + replay);
     }
 
     @Test

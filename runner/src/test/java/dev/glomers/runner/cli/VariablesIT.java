@@ -151,14 +151,16 @@ final class VariablesIT {
     }
 
     @Test
-    void aReplayHasASmallValueOnlyFromTheRawFile() throws Exception {
-        type(0, "DELAY_MS=157 \"$G\" test echo --node ./node.py --node-count 1 --time-limit 1");
-        String replay = "\"$G\" replay \"$(find results -name plan.json | sort | head -1)\" --results replays";
+    void aReplayKnowsValuesOnlyFromTheRawFile() throws Exception {
+        type(0, "DELAY_MS=157 WORD=one \"$G\" test echo --node ./node.py --node-count 1 --time-limit 1");
+        String replay = "WORD=two \"$G\" replay \"$(find results -name plan.json | sort | head -1)\" --results replays";
 
         String withRawFile = type(0, replay);
         String published = type(0, "find results -name '*.private*' -delete && " + replay);
 
         assertFalse(withRawFile.contains("DELAY_MS"), withRawFile);
+        assertTrue(withRawFile.contains("other values than in the stored test: WORD"), withRawFile);
+        assertFalse(published.contains("WORD"), published);
         assertTrue(published.contains("your shell does not have: DELAY_MS"), published);
     }
 }
