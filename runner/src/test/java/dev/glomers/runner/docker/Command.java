@@ -1,5 +1,6 @@
 package dev.glomers.runner.docker;
 
+import dev.glomers.bench.process.program.InheritedVariables;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -61,7 +62,12 @@ final class Command {
         List<String> line = new ArrayList<>(
                 List.of("--default-signal=INT", PROJECT.resolve("glomers").toString()));
         line.addAll(Printed.verbose(List.of(arguments)));
-        return of("env", line.toArray(String[]::new));
+        Command glomers = of("env", line.toArray(String[]::new));
+        // Nodes would inherit the variables of whoever runs these tests, which a docker run line does not have.
+        InheritedVariables.of(System.getenv()).keySet().stream()
+                .filter(InheritedVariables::isPortable)
+                .forEach(glomers.builder.environment()::remove);
+        return glomers;
     }
 
     static Command of(String program, String... arguments) {

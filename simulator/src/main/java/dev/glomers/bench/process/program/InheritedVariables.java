@@ -26,7 +26,7 @@ public final class InheritedVariables {
     /** Some shells drop other names, so they would not reach the nodes of every engine. */
     private static final Pattern SHELL_NAME = Pattern.compile("[A-Za-z_]\\w*");
 
-    private static final Pattern OF_SESSION = Pattern.compile("PATH|HOME|USER|LOGNAME|LANG|LANGUAGE|LC_.*|TZ");
+    private static final Pattern OF_SESSION = Pattern.compile("PATH|HOME|USER|LOGNAME|LANG|LANGUAGE|LC_.*|TZ|JAVA_HOME|NODE_CDS");
 
     private static final Pattern OF_MACHINE = Pattern.compile("PATH|HOME|USER|LOGNAME|HOSTNAME|SHELL|TMPDIR|LANG"
             + "|GOROOT|PYTHONHOME|VIRTUAL_ENV|(CARGO|GEM|JAVA|MAELSTROM|RUSTUP)_HOME|(JAVA_TOOL|JDK_JAVA|_JAVA)_OPTIONS"
@@ -81,7 +81,7 @@ public final class InheritedVariables {
         return listedIn(environment).matcher(name).matches();
     }
 
-    /** Whether a variable only says who has logged in, and where. */
+    /** Whether a variable only says who has logged in, and where the programs are. The machines of shards may differ in these. */
     public static boolean isOfSession(String name) {
         return OF_SESSION.matcher(name).matches();
     }
