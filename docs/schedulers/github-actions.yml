@@ -48,8 +48,10 @@ jobs:
         env:
           COMMAND: ${{ inputs.command }}
           EXPERIMENT: ${{ inputs.experiment }}
-          SHARD: ${{ matrix.shard }}/${{ strategy.job-total }}
-        run: glomers/glomers "$COMMAND" "$EXPERIMENT" --shard "$SHARD" --results results --resume=auto --judge-at-merge
+        # Nodes inherit these variables, so they must be the same in all shards.
+        run: >-
+          glomers/glomers "$COMMAND" "$EXPERIMENT" --shard ${{ matrix.shard }}/${{ strategy.job-total }}
+          --results results --resume=auto --judge-at-merge
       - uses: actions/upload-artifact@v7
         if: always()
         with:

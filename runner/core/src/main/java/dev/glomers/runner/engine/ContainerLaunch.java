@@ -55,15 +55,6 @@ record ContainerLaunch(Launch.AsProcess process) {
                 .filter(root -> root.getParent() != null && !ProgramDirectories.isOne(root));
     }
 
-    /** The most specific of the {@link #mounts}, by which a container can recognise them. */
-    static Path ownPath(TestPlan plan) {
-        return system(plan)
-                .or(() -> of(plan).filter(launch -> launch.process.directory().isEmpty())
-                        .flatMap(ContainerLaunch::ownProgram))
-                .or(() -> of(plan).flatMap(ContainerLaunch::interpreter).flatMap(InterpreterCommand::script))
-                .orElseGet(() -> mounts(plan).orElseThrow().sources().get(0));
-    }
-
     /** The version of Java for which the node's main class was compiled, if that is known. */
     static Optional<Integer> javaRelease(TestPlan plan) {
         return of(plan).flatMap(launch -> launch.java()

@@ -41,8 +41,11 @@ final class ImageConditions {
             Maelstrom.STORAGE,
             ProcessFamily.VARIABLE);
 
-    /** A script in the test's directory, which exports all other variables, and then executes its arguments. */
-    private static final String NODE_STARTER = "start-node";
+    /** Has only the {@link #NODE_STARTER}, since the simulator in Maelstrom's place looks at the files beside a script. */
+    private static final String STARTER_DIRECTORY = "start";
+
+    /** A script below the test's directory, which exports all other variables, and then executes its arguments. */
+    private static final String NODE_STARTER = STARTER_DIRECTORY + "/node";
 
     private ImageConditions() {}
 
@@ -79,7 +82,7 @@ final class ImageConditions {
      */
     static List<String> beforeTracer(TestPlan plan) {
         String unset = "unset " + String.join(" ", INCIDENTAL_VARIABLES);
-        String write = "(umask 077; unset " + String.join(" ", HARNESS_VARIABLES)
+        String write = "(umask 077; mkdir " + STARTER_DIRECTORY + "; unset " + String.join(" ", HARNESS_VARIABLES)
                 + "; { export -p; echo 'exec \"$@\"'; } >" + NODE_STARTER + ")";
         String kept = HARNESS_VARIABLES.stream()
                 .map(name -> "${NAME+\"NAME=$NAME\"}".replace("NAME", name))

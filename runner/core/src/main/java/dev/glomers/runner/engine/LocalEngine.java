@@ -39,6 +39,8 @@ public final class LocalEngine implements Engine {
     private final Path patchDirectory;
     private final Maelstrom maelstrom;
     private final int processors;
+    /** Whether nodes run from a {@link NodeCopy}. There is only one place for it, so their tests take turns. */
+    private final boolean copiesNodes;
 
     /**
      * Also kills processes that killed runs left behind. If a script only starts a jar, we start that, to set its heap.
@@ -58,6 +60,7 @@ public final class LocalEngine implements Engine {
         this.maelstrom = new Maelstrom(harness, memoryLimits, this::askForFaults);
         noteOfImage(MaelstromPatch.PROBLEM_FILE).ifPresent(maelstrom::omitPatch);
         this.processors = processors;
+        this.copiesNodes = isInImage() && NodeCopy.hasPlace();
         OrphanedProcesses.end();
     }
 
@@ -142,25 +145,9 @@ public final class LocalEngine implements Engine {
                 && nodeLauncher.equals(Path.of(ImagePaths.NODE_LAUNCHER));
     }
 
-    /**
-     * Inside our image, a node that is mounted as {@code /node}, too, runs from there, as it does with the docker
-     * engine.
-     */
     @Override
     public Optional<Path> mountedDirectory(TestPlan plan) {
-        Optional<Path> directory = ContainerLaunch.nodeDirectory(plan);
-        if (!isInImage() || directory.isEmpty()) {
-            return Optional.empty();
-        }
-        try {
-            // Of some directories, such as /tmp, only the node's file is mounted at its own path.
-            Path own = ContainerLaunch.ownPath(plan);
-            boolean isMounted = Files.isSameFile(
-                    own, ImagePaths.USER_NODE.resolve(directory.get().relativize(own)));
-            return isMounted ? directory : Optional.empty();
-        } catch (IOException e) {
-            return Optional.empty();
-        }
+        return copiesNodes ? ContainerLaunch.mounts(plan).map(NodeMounts::root) : Optional.empty();
     }
 
     @Override
@@ -184,9 +171,23 @@ public final class LocalEngine implements Engine {
                     "with network: isolated, Maelstrom needs the tracer, and must not run inside our image in virtual"
                             + " time. Run glomers doctor, or use --engine simulator");
         }
-        HarnessOutcome outcome = runHarness(test, attempt);
+        HarnessOutcome outcome =
+                mountedDirectory(plan).isPresent() ? runWithCopy(test, attempt) : runHarness(test, attempt);
         attempt.used().ifPresent(files -> collectUsedFiles(test.plan(), attempt, files));
         return outcome;
+    }
+
+    private synchronized HarnessOutcome runWithCopy(PreparedTest test, Attempt attempt) throws InterruptedException {
+        try {
+            try {
+                NodeCopy.make(ContainerLaunch.mounts(test.plan()).orElseThrow());
+                return runHarness(test, attempt);
+            } finally {
+                NodeCopy.remove();
+            }
+        } catch (IOException e) {
+            return new HarnessOutcome.Failed("the node can't be copied to " + ImagePaths.USER_NODE + ": " + e);
+        }
     }
 
     private void collectUsedFiles(TestPlan plan, Attempt attempt, UsedFiles files) {
