@@ -1,5 +1,6 @@
 package dev.glomers.runner.archive;
 
+import dev.glomers.runner.archive.TestedCommits.Commit;
 import dev.glomers.bench.plan.TestOption;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -57,8 +58,10 @@ public final class CellTable {
 
     /** Facts about the run, for tables of many runs. */
     private static final List<Column> OF_THE_RUN = List.of(
-            new Column("git-commit", (run, cell) -> run.provenance().get("git-commit")),
-            new Column("git-dirty", (run, cell) -> run.provenance().get("git-dirty")),
+            new Column("git-commit", (run, cell) -> commitOf(run, cell).map(Commit::hash).orElse(null)),
+            new Column(
+                    "git-dirty",
+                    (run, cell) -> commitOf(run, cell).flatMap(Commit::isDirty).map(String::valueOf).orElse(null)),
             new Column("question", (run, cell) -> run.question()));
 
     /** The columns of {@code cells.csv} that are not parameters. */
@@ -128,17 +131,23 @@ public final class CellTable {
 
     /** A line of JSON for each cell of a run, with the content of {@code cell.json} and some facts about the run. */
     public static List<String> jsonRows(Run run) {
-        RunManifest manifest = run.manifest();
-        return run.cells().stream()
-                .map(cell -> ArchiveJson.tree(cell)
-                        .put(OUTCOME, cell.outcome().label())
-                        .put("experiment", manifest.experiment())
-                        .put("runId", manifest.runId())
-                        .put("question", manifest.question())
-                        .put("gitCommit", manifest.provenance().get("git-commit"))
-                        .put("gitDirty", manifest.provenance().get("git-dirty"))
-                        .toString())
-                .toList();
+        return run.cells().stream().map(cell -> jsonRow(run.manifest(), cell)).toList();
+    }
+
+    private static String jsonRow(RunManifest run, CellRecord cell) {
+        Optional<Commit> commit = commitOf(run, cell);
+        return ArchiveJson.tree(cell)
+                .put(OUTCOME, cell.outcome().label())
+                .put("experiment", run.experiment())
+                .put("runId", run.runId())
+                .put("question", run.question())
+                .put("gitCommit", commit.map(Commit::hash).orElse(null))
+                .put("gitDirty", commit.flatMap(Commit::isDirty).map(String::valueOf).orElse(null))
+                .toString();
+    }
+
+    private static Optional<Commit> commitOf(RunManifest run, CellRecord cell) {
+        return new TestedCommits(run.provenance()).ofTest(cell.parameters());
     }
 
     /** A JSON array, from which SQL makes the rows of {@code faults}. */

@@ -74,9 +74,6 @@ public record RunManifest(
     /** After {@code node NAME}, the fact with the subject of the node's commit. */
     public static final String SUBJECT = "-subject";
 
-    /** After {@code node NAME}, the fact that counts the commit and its ancestors. A commit has more than its parents. */
-    public static final String ANCESTORS = "-ancestors";
-
     /** The fact with the version of Glomers. Up to version 1.5, runs did not record it. */
     public static final String VERSION = "glomers-version";
 

@@ -1,5 +1,10 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.runner.archive.Ancestry;
+import java.util.stream.Collectors;
+import dev.glomers.runner.experiment.Experiment;
+import java.util.Set;
+import dev.glomers.runner.archive.TestedCommits;
 import static java.util.stream.Collectors.joining;
 
 import dev.glomers.bench.input.secret.HiddenValues;
@@ -32,9 +37,6 @@ import org.apache.commons.codec.digest.MessageDigestAlgorithms;
 
 /** Collects facts about the software and the machine, for the archive. Skips unknown facts. */
 public final class Provenance {
-    private static final String NODE = "node ";
-    private static final String COMMIT = "-commit";
-
     private Provenance() {}
 
     /**
@@ -49,7 +51,7 @@ public final class Provenance {
             Git.isDirty(directory, true).ifPresent(isDirty -> facts.put("git-dirty", isDirty.toString()));
         });
         files.forEach((name, file) -> {
-            boolean isNode = name.startsWith(NODE);
+            boolean isNode = name.startsWith(TestedCommits.NODE);
             (isNode ? sha256OfNode(file) : IfReadable.get(() -> JarHash.of(file))).ifPresent(hash -> {
                 facts.put(name + "-sha256", hash);
                 Projects.rootOf(file).ifPresent(project -> facts.put(name + "-sha256-as-built", hash));
@@ -75,25 +77,78 @@ public final class Provenance {
         return facts;
     }
 
-    /** The name of the fact with the commit of a node. */
+    /** The name of the fact with the commit that a node's revision has meant. */
     public static String commitFact(NodeSetup node) {
-        return NODE + node.node() + COMMIT;
+        return "revision of " + node.node();
+    }
+
+    /**
+     * The beginning of the facts about a cell's node. Its name is that of its entry in {@code nodes}, or else that of its program's
+     * file, so it does not depend on how the node was built.
+     */
+    public static String factsOf(Cell cell, NodeSpec.Command command) {
+        String program = programOf(command)
+                .map(file -> String.valueOf(file.getFileName()))
+                .or(() -> command.workplace().map(NodeSetup::node))
+                .orElseGet(command::label);
+        return TestedCommits.NODE + cell.parameters().getOrDefault(Experiment.NODE, program);
+    }
+
+    /** Empty if the command names no file, as {@code python3 -m node} does. */
+    private static Optional<Path> programOf(NodeSpec.Command command) {
+        Path file = command.mainFile();
+        boolean isInPath = !command.program().isAbsolute() && command.file().equals(Optional.of(file));
+        return Optional.of(file).filter(Path::isAbsolute).filter(any -> !isInPath);
     }
 
     /** Adds the commit of a node, and what a history needs to name and to order it without the repository. */
     private static void addCommit(Map<String, String> facts, String node, Path directory, String commit) {
-        facts.put(node + COMMIT, commit);
-        String hash = commit.replace("-dirty", "");
+        facts.put(node + TestedCommits.COMMIT, commit);
+        String hash = commit.replace(TestedCommits.DIRTY, "");
         Git.ask(directory, "log", "-1", "--no-show-signature", "--format=%s", hash, "--")
                 .ifPresent(subject -> facts.put(node + RunManifest.SUBJECT, subject));
-        Git.ask(directory, "rev-list", "--count", hash, "--")
-                .ifPresent(count -> facts.put(node + RunManifest.ANCESTORS, count));
+        Ancestry.of(hash, ancestors(directory, hash), commits(directory, "--ancestry-path", hash + "..HEAD"))
+                .addTo(facts);
+    }
+
+    /** In a shallow clone, git hides the parents of the oldest commit, but the commit's object still names them. */
+    private static List<String> ancestors(Path directory, String hash) {
+        Stream<String> parents = Git.ask(directory, "cat-file", "commit", hash).stream()
+                .flatMap(String::lines)
+                .takeWhile(line -> !line.isEmpty())
+                .filter(line -> line.startsWith("parent "))
+                .map(line -> line.substring("parent ".length()));
+        return Stream.concat(parents, commits(directory, "--skip=1", hash).stream())
+                .toList();
+    }
+
+    private static List<String> commits(Path directory, String option, String range) {
+        return Git.ask(directory, "rev-list", "--max-count=" + Ancestry.MAX_RELATIVES, option, range, "--").stream()
+                .flatMap(String::lines)
+                .toList();
+    }
+
+    /** Adds the commit of a node that has a workplace: its revision, or else the present one of its program's repository. */
+    private static void addCommit(Map<String, String> facts, String node, NodeSpec.Command command) {
+        NodeSetup setup = command.workplace().orElseThrow();
+        Optional<NodeSetup.NodeBuild.Revision> revision = setup.build()
+                .or(() -> setup.built().map(NodeSetup.Built::by))
+                .flatMap(NodeSetup.NodeBuild::revision);
+        if (revision.isPresent()) {
+            addCommit(facts, node, revision.get().folder(), revision.get().commit());
+            return;
+        }
+        Path directory = programOf(command)
+                .map(file -> Files.isDirectory(file) ? file : file.resolveSibling(""))
+                .filter(own -> Git.ask(own, "rev-parse", "HEAD").isPresent())
+                .orElse(setup.folder());
+        commit(directory).ifPresent(commit -> addCommit(facts, node, directory, commit));
     }
 
     /** With {@code -dirty} if files were changed. */
     private static Optional<String> commit(Path directory) {
         return Git.ask(directory, "rev-parse", "HEAD")
-                .flatMap(hash -> Git.isDirty(directory, false).map(isDirty -> isDirty ? hash + "-dirty" : hash));
+                .flatMap(hash -> Git.isDirty(directory, false).map(isDirty -> isDirty ? hash + TestedCommits.DIRTY : hash));
     }
 
     /**
@@ -109,12 +164,12 @@ public final class Provenance {
                     || command.workplace().get().build().isPresent()) {
                 continue;
             }
-            NodeSetup setup = command.workplace().get();
-            String name = NODE + setup.node();
-            Path file = command.ownFile().orElse(setup.folder());
-            boolean isFurther = !files.getOrDefault(name, file).equals(file);
-            if (files.putIfAbsent(isFurther ? name + " " + file : name, file) == null && !isFurther) {
-                commit(setup.folder()).ifPresent(commit -> addCommit(facts, name, setup.folder(), commit));
+            String name = factsOf(cell, command);
+            Path file = programOf(command).or(command::file).orElse(command.executable());
+            // An entry can have a program for each challenge, and two programs can have the same name.
+            String distinct = files.getOrDefault(name, file).equals(file) ? name : name + " " + file;
+            if (files.putIfAbsent(distinct, file) == null) {
+                addCommit(facts, distinct, command);
             }
         }
         String suffix = isBuilt ? "-sha256-as-built" : "-sha256";
@@ -131,7 +186,19 @@ public final class Provenance {
         for (NodeSetup setup : NodeSetup.toBuild(planned)) {
             setup.build()
                     .flatMap(NodeSetup.NodeBuild::revision)
-                    .ifPresent(revision -> addCommit(facts, NODE + setup.node(), revision.folder(), revision.commit()));
+                    .ifPresent(revision -> facts.put(commitFact(setup), revision.commit()));
+        }
+        // A node that was not built has a commit too.
+        Set<String> seen = changed.stream()
+                .flatMap(cell -> cell.setup().stream())
+                .map(NodeSetup::node)
+                .collect(Collectors.toCollection(HashSet::new));
+        for (Cell cell : planned) {
+            if (cell.node() instanceof NodeSpec.Command command
+                    && command.workplace().flatMap(NodeSetup::build).isPresent()
+                    && seen.add(command.workplace().get().node())) {
+                addCommit(facts, factsOf(cell, command), command);
+            }
         }
         return facts;
     }

@@ -118,7 +118,7 @@ final class NodeBuildsIT {
                         Path.of("").toAbsolutePath()),
                 nodes.get(0));
         assertTrue(
-                run.manifest().provenance().containsKey("node a-sha256-as-built"),
+                run.manifest().provenance().containsKey("node out-sha256-as-built"),
                 () -> run.manifest().provenance().toString());
     }
 

@@ -1,5 +1,8 @@
 package dev.glomers.runner.cli.common;
 
+import java.util.Optional;
+import dev.glomers.runner.archive.TestedCommits;
+import dev.glomers.runner.archive.TestedCommits.Commit;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellTable;
@@ -66,6 +69,7 @@ public final class ArchiveAsJson {
 
     private static ObjectNode node(String kind, Path directory, RunSummary run, boolean hasEnded) {
         Instant end = run.end();
+        Optional<Commit> commit = new TestedCommits(run.provenance()).ofRun();
         return MAPPER.createObjectNode()
                 .put("kind", kind)
                 .put("folder", directory.toString())
@@ -73,8 +77,8 @@ public final class ArchiveAsJson {
                 .put("runId", run.runId())
                 .put("engine", run.engine())
                 .put("harness", run.harness())
-                .put("gitCommit", run.provenance().get("git-commit"))
-                .put("gitDirty", run.provenance().get("git-dirty"))
+                .put("gitCommit", commit.map(Commit::hash).orElse(null))
+                .put("gitDirty", commit.flatMap(Commit::isDirty).map(String::valueOf).orElse(null))
                 .put("start", run.start().toString())
                 .put("end", end == null ? null : end.toString())
                 .put("state", hasEnded ? "ended" : Archive.isBeingWritten(directory) ? "running" : "cut-off");

@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.common;
 
+import dev.glomers.runner.run.Provenance;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.bench.support.Version;
 import dev.glomers.runner.engine.image.Checkout;
@@ -81,8 +82,8 @@ public record Home(Path folder) {
             } else if (cell.node() instanceof NodeSpec.Command command
                     && command.workplace().isEmpty()) {
                 Path path = command.mainFile();
-                // Two nodes may have the same label.
-                Path other = files.putIfAbsent("node " + command.label(), path);
+                // Two nodes may have the same name.
+                Path other = files.putIfAbsent(Provenance.factsOf(cell, command), path);
                 if (other != null && !other.equals(path)) {
                     files.put("node " + path, path);
                 }

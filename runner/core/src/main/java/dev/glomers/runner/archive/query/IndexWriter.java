@@ -1,5 +1,7 @@
 package dev.glomers.runner.archive.query;
 
+import dev.glomers.runner.archive.TestedCommits;
+import dev.glomers.runner.archive.TestedCommits.Commit;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.checkers.text.WordTable;
 import dev.glomers.runner.archive.Archive;
@@ -38,7 +40,7 @@ final class IndexWriter {
     private static final int MAX_PARAMETERS = 1000;
 
     /** Increase this if the meaning of a column changes. New columns are detected without it. */
-    private static final int FORM = 3;
+    private static final int FORM = 4;
     /** How many runs to read before they are written. This keeps all cores busy, and limits the memory. */
     private static final int AT_A_TIME = 64;
     /** Parameters that are names even if they look like numbers. */
@@ -167,11 +169,16 @@ final class IndexWriter {
         addRun(run, stamp, table);
         Map<String, Integer> indexes = indexes(table);
         String columns = indexes.keySet().stream().map(IndexWriter::quoted).collect(Collectors.joining(", "));
-        try (PreparedStatement insert = insert("cell (key, outcome, " + columns + ")", 2 + indexes.size())) {
+        TestedCommits commits = new TestedCommits(table.summary().provenance());
+        Map<String, Integer> parameters = table.parameters();
+        try (PreparedStatement insert =
+                insert("cell (key, outcome, git_commit, " + columns + ")", 3 + indexes.size())) {
             for (String[] row : table.rows()) {
+                Optional<Commit> commit = commits.ofTest(valuesIn(row, parameters));
                 int parameter = 1;
                 insert.setInt(parameter++, run);
                 insert.setString(parameter++, table.outcome(row).label());
+                insert.setString(parameter++, commit.map(Commit::hash).orElse(null));
                 for (int index : indexes.values()) {
                     // SQLite converts it to the type of the column, faster than Java.
                     insert.setString(parameter++, row[index].isEmpty() ? null : row[index]);
@@ -180,6 +187,12 @@ final class IndexWriter {
             }
             insert.executeBatch();
         }
+    }
+
+    private static Map<String, String> valuesIn(String[] row, Map<String, Integer> parameters) {
+        Map<String, String> values = new TreeMap<>();
+        parameters.forEach((name, index) -> values.put(name, row[index]));
+        return values;
     }
 
     private PreparedStatement insert(String table, int columns) throws SQLException {
@@ -197,7 +210,7 @@ final class IndexWriter {
 
     private void addRun(int run, String stamp, RunTable table) throws SQLException {
         RunSummary summary = table.summary();
-        String dirty = summary.provenance().get("git-dirty");
+        Optional<Commit> commit = new TestedCommits(summary.provenance()).ofRun();
         Instant end = summary.end();
         insert(
                 "run",
@@ -209,8 +222,8 @@ final class IndexWriter {
                 summary.question(),
                 summary.engine(),
                 summary.harness(),
-                summary.provenance().get("git-commit"),
-                dirty == null ? null : dirty.equals("true") ? 1 : 0,
+                commit.map(Commit::hash).orElse(null),
+                commit.flatMap(Commit::isDirty).map(isDirty -> isDirty ? 1 : 0).orElse(null),
                 summary.seed(),
                 summary.start().toString(),
                 end == null ? null : end.toString(),

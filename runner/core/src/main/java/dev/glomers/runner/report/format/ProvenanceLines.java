@@ -1,5 +1,7 @@
 package dev.glomers.runner.report.format;
 
+import dev.glomers.runner.archive.Ancestry;
+import dev.glomers.runner.archive.TestedCommits;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.runner.archive.HarnessKind;
@@ -12,13 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Describes for people where a run came from: the versions of the nodes and of Glomers, and the machine. */
 public final class ProvenanceLines {
-    private static final Pattern NODE = Pattern.compile("node (.*?)-(commit|sha256|sha256-as-built)");
-    private static final String DIRTY = "-dirty";
     private static final int HASH_LENGTH = 7;
 
     private ProvenanceLines() {}
@@ -51,25 +49,20 @@ public final class ProvenanceLines {
 
     /** The versions of the user's nodes, if there are any. */
     private static Optional<String> nodes(SortedMap<String, String> provenance) {
-        // Runs of older versions don't know the commits of all nodes.
-        boolean knowsNodes = provenance.containsKey(RunManifest.FOLDER);
-        List<String> nodes = provenance.keySet().stream()
-                .filter(name -> knowsNodes)
-                .map(NODE::matcher)
-                .filter(Matcher::matches)
-                .map(name -> name.group(1))
-                .distinct()
-                .toList();
-        if (nodes.size() != 1) {
-            return nodes.isEmpty() ? Optional.empty() : Optional.of(nodes.size() + " programs");
+        TestedCommits tested = new TestedCommits(provenance);
+        List<String> nodes = tested.nodes();
+        if (nodes.isEmpty()) {
+            return Optional.empty();
         }
-        String node = "node " + nodes.get(0);
-        String commit = provenance.getOrDefault(node + "-commit", DIRTY);
+        String name = nodes.size() == 1 ? nodes.get(0) : nodes.size() + " programs";
+        String node = TestedCommits.NODE + name;
         String hash = provenance.getOrDefault(node + "-sha256", provenance.getOrDefault(node + "-sha256-as-built", ""));
-        if (commit.equals(DIRTY)) {
-            return Optional.of(nodes.get(0) + (hash.isEmpty() ? "" : " (file " + brief(hash) + ")"));
+        Optional<TestedCommits.Commit> commit = tested.ofAllNodes();
+        if (commit.isEmpty()) {
+            return Optional.of(name + (hash.isEmpty() ? "" : " (file " + brief(hash) + ")"));
         }
-        return Optional.of(nodes.get(0) + " " + brief(commit) + (commit.endsWith(DIRTY) ? "+" + brief(hash) : ""));
+        boolean isDirty = commit.get().isDirty().orElse(false);
+        return Optional.of(name + " " + brief(commit.get().hash()) + (isDirty ? "+" + brief(hash) : ""));
     }
 
     /** A fact about the commit of the user's nodes, by the end of its name. Empty unless they all agree in it. */
@@ -117,6 +110,7 @@ public final class ProvenanceLines {
         facts.putAll(manifest.provenance());
         // Only this machine has these paths, and the commands on the pages of cells contain them.
         facts.keySet().removeIf(fact -> fact.equals(RunManifest.FOLDER) || RunInputs.isFact(fact));
+        facts.keySet().removeIf(Ancestry::isFact);
         return facts;
     }
 }

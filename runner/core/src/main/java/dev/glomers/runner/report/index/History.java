@@ -1,6 +1,8 @@
 package dev.glomers.runner.report.index;
 
-import static java.util.Comparator.comparingLong;
+import dev.glomers.runner.archive.Ancestry;
+import java.util.SortedMap;
+import dev.glomers.runner.archive.TestedCommits;
 
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.CellGroup;
@@ -21,7 +23,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +35,7 @@ import java.util.stream.Stream;
 /**
  * All runs of an experiment whose metrics can be compared, because they had the same engine and clock.
  *
- * @param runs oldest first, but those of known commits in the order of their ancestry
+ * @param runs oldest first, but each commit before its known descendants
  */
 public record History(List<Entry> runs) {
     private static final int MAX_SUBJECT_LENGTH = 72;
@@ -90,10 +91,10 @@ public record History(List<Entry> runs) {
                     .orElse("");
         }
 
-        private Optional<Long> ancestors() {
-            return ProvenanceLines.ofCommit(listed.summary().provenance(), RunManifest.ANCESTORS)
-                    .filter(count -> count.matches("\\d{1,18}"))
-                    .map(Long::valueOf);
+        /** Empty unless all nodes of the run have the same commit. */
+        private Optional<Ancestry> ancestry() {
+            SortedMap<String, String> provenance = listed.summary().provenance();
+            return new TestedCommits(provenance).ofAllNodes().map(commit -> Ancestry.in(provenance, commit.hash()));
         }
 
         /** {@code 20270103T132422Z, my-node 3f2a91c, "before" (Send batches)}. */
@@ -117,15 +118,24 @@ public record History(List<Entry> runs) {
                 .toList();
     }
 
-    /** Each run of a commit follows those of its ancestors, whenever it ran. The other runs keep their places. */
+    /** Moves a run only if an earlier run has tested a known descendant of its commit. It then stands before the first of these. */
     private static History byAncestry(List<Entry> oldestFirst) {
-        Iterator<Entry> ofCommits = oldestFirst.stream()
-                .filter(run -> run.ancestors().isPresent())
-                .sorted(comparingLong(run -> run.ancestors().orElseThrow()))
-                .iterator();
-        List<Entry> runs = new ArrayList<>(oldestFirst);
-        runs.replaceAll(run -> run.ancestors().isPresent() ? ofCommits.next() : run);
+        List<Entry> runs = new ArrayList<>();
+        List<Optional<Ancestry>> commits = new ArrayList<>();
+        for (Entry run : oldestFirst) {
+            Optional<Ancestry> commit = run.ancestry();
+            int place = 0;
+            while (place < runs.size() && !isAncestor(commit, commits.get(place))) {
+                place++;
+            }
+            runs.add(place, run);
+            commits.add(place, commit);
+        }
         return new History(runs);
+    }
+
+    private static boolean isAncestor(Optional<Ancestry> first, Optional<Ancestry> second) {
+        return first.isPresent() && second.isPresent() && first.get().isAncestorOf(second.get());
     }
 
     /** The indexes of the runs, without those that only reuse the tests which the run before them has for this configuration. */

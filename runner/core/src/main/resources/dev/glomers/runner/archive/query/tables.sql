@@ -7,6 +7,6 @@ create table run (
 create table cell (
     point integer primary key, key integer, cell text, name text not null on conflict replace default '', status text,
     outcome text, grade text, missed text, seed integer, exit_code integer, started text, duration_s real, explanation text,
-    warnings text, maelstrom_verdict text, fault_effects text, reused_from text$metrics);
+    warnings text, maelstrom_verdict text, fault_effects text, reused_from text, git_commit text$metrics);
 create index cells_of_run on cell (key);
 create table parameter (name text primary key, column_name text);

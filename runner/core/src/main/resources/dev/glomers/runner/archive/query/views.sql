@@ -5,7 +5,9 @@ drop view if exists runs;
 drop view if exists faults;
 -- A row for each planned test of each run.
 --
--- - `experiment`, `run_id`, `run_started`, `engine`, `harness` and `git_commit` describe the run, as in the table `runs`.
+-- - `experiment`, `run_id`, `run_started`, `engine` and `harness` describe the run, as in the table `runs`.
+-- - `git_commit` is the commit of the test's node, or null if that node is in no repository. For example nodes and
+--   services, it is the commit of the experiment's file.
 -- - `cell` is the id of the test, and `name` is the name of its case.
 -- - `outcome` is `passed`, `failed`, `undecided` or `unfinished`. Ask this column whether a test has passed.
 -- - `status` says how the test ended, and `maelstrom_verdict` is Maelstrom's own verdict, if Maelstrom ran the test.
@@ -18,7 +20,7 @@ drop view if exists faults;
 --   texts are cut off after 2,000 characters.
 -- - `reused_from` names the run in which an unchanged test took place. To count each test once, ask that it is null.
 create view cells as select run.experiment, run.run_id, run.started as run_started, run.engine, run.harness,
-    run.git_commit, cell.cell, cell.name, cell.outcome, cell.status, cell.grade, cell.missed$parameters$metrics,
+    cell.git_commit, cell.cell, cell.name, cell.outcome, cell.status, cell.grade, cell.missed$parameters$metrics,
     cell.seed, cell.exit_code, cell.started, cell.duration_s, cell.explanation, cell.warnings, cell.maelstrom_verdict, cell.reused_from
     from cell cross join run on run.run = cell.key;
 -- A row for each run.
@@ -26,7 +28,8 @@ create view cells as select run.experiment, run.run_id, run.started as run_start
 -- - `experiment`, `run_id`, `folder` and `question` identify the run, and `seed` is its seed.
 -- - `engine` is `docker`, `local`, `imported`, or `embedded` for the simulator. `harness` has the version, such as
 --   `maelstrom 0.2.4`.
--- - `git_commit` names the commit. `git_dirty` is 1 if there were uncommitted changes, and otherwise 0.
+-- - `git_commit` is the commit of the run's nodes, or null if they have several. `git_dirty` is 1 if there were
+--   uncommitted changes, and otherwise 0.
 -- - `started` and `ended` are ISO 8601 times in UTC, which SQLite's date functions accept. `ended` is null if the run
 --   was interrupted. `duration_s` is in seconds.
 -- - `cells` counts all tests. `passed`, `failed`, `undecided` and `unfinished` count the tests with these outcomes.
