@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunTable;
 import java.io.IOException;
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,7 +71,9 @@ final class MatrixVariablesIT {
         glomers("run", experiment(node, "env.BATCH_MS"), "--engine=simulator");
 
         Path run = newestRun().directory();
-        assertFalse(Files.exists(folder.resolve(".glomers")), "the nodes run in no copy");
+        try (Stream<Path> own = Files.list(folder.resolve(".glomers"))) {
+            assertFalse(own.anyMatch(Files::isDirectory), "the nodes run in no copy");
+        }
         assertEquals(List.of("10", "100"), RunTable.read(run).column("env.BATCH_MS"));
         for (String value : List.of("10", "100")) {
             Path test = Archive.cellFolder(run, "env.BATCH_MS=" + value);
@@ -108,15 +113,18 @@ final class MatrixVariablesIT {
     }
 
     @Test
-    void aBuildThatWritesNothingForAnotherValueIsReported() throws IOException {
+    void aBuildThatWritesNothingForAnotherValueIsRefused() throws IOException {
         needs(Need.PYTHON);
         Files.writeString(folder.resolve("source.py"), NODE);
         String node =
                 "{command: [python3, echo.py], build: 'test -e echo.py || cp source.py echo.py', env: {TOKEN: x}}";
 
-        Printed printed = glomers("run", experiment(node, "env.BATCH_MS"));
+        Printed printed = Printed.by("run", experiment(node, "env.BATCH_MS"), "--results=" + folder.resolve("results"));
 
-        assertTrue(printed.toString().contains("the build of node with env.BATCH_MS=100 has left"), printed::toString);
+        assertEquals(1, printed.exitCode(), printed::toString);
+        assertEquals(
+                List.of(CellStatus.VALID, CellStatus.NOT_BUILT),
+                newestRun().cells().stream().map(CellRecord::status).toList());
     }
 
     @ParameterizedTest

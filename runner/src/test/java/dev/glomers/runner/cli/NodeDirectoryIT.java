@@ -381,19 +381,21 @@ final class NodeDirectoryIT {
     }
 
     @Test
-    void aSourceThatIsNewerThanTheCompiledProgramsGetsAWarning() throws IOException {
-        // Its first line runs it with Python, so the test needs no Node.js.
+    void aProgramThatIsOlderThanItsSourceIsRefusedAlthoughAnotherOneIsNewer() throws IOException {
+        // Their first lines run them with Python, so the test needs no Node.js.
         Path compiled = node("dist/echo.js", ECHO);
         Path source = Files.writeString(folder.resolve("echo.ts"), "");
-        String warning = "echo.ts is newer than the programs";
-
         Files.setLastModifiedTime(compiled, FileTime.fromMillis(2_000_000));
+        Files.setLastModifiedTime(source, FileTime.fromMillis(3_000_000));
+        node("dist/broadcast.js", BROADCAST);
+
         Said stale = plan("--only", "1");
         Files.setLastModifiedTime(source, FileTime.fromMillis(1_000_000));
-        Said fresh = plan("--only", "1");
+        Said current = plan("--only", "1");
 
-        assertTrue(stale.text().contains(warning), stale.text());
-        assertFalse(fresh.text().contains(warning), fresh.text());
+        assertEquals(ExitCode.BAD_INPUT.code(), stale.exitCode(), stale.text());
+        assertTrue(stale.text().contains(compiled + ", which is older than " + source), stale.text());
+        assertEquals(0, current.exitCode(), current.text());
     }
 
     @ParameterizedTest

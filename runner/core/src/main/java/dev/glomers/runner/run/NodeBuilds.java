@@ -69,6 +69,9 @@ public final class NodeBuilds implements AutoCloseable {
     /** Whether this command has moved from macOS into a container, while its builds still run outside. */
     private final boolean isInContainer = NodeHost.here().isContainerOfMac();
 
+    /** The directories whose builds have begun anew, which {@code --fresh} asks for once. */
+    private final Set<Path> builtAnew = new TreeSet<>();
+
     private KnownResults known = KnownResults.NONE;
     private @Nullable Path scratch;
 
@@ -89,7 +92,7 @@ public final class NodeBuilds implements AutoCloseable {
         this.events = events;
     }
 
-    /** Spares unchanged programs their probes from now on. */
+    /** Spares unchanged programs their probes from now on. If these results give no answers, builds begin anew too. */
     public void reuse(KnownResults results) {
         known = results;
     }
@@ -101,7 +104,7 @@ public final class NodeBuilds implements AutoCloseable {
 
     /** Runs the script of {@code --build} in the current directory. */
     public void runHere(String script) throws InterruptedException {
-        stepsHere(script, Collections.emptySortedMap()).runScript();
+        stepsHere(script, Collections.emptySortedMap()).runScript(List.of(), leftOutOfCopies());
     }
 
     /**
@@ -175,19 +178,13 @@ public final class NodeBuilds implements AutoCloseable {
         for (List<SharedBuild> group : CellGroup.by(
                         builds, build -> build.writesAnywhere() ? build.setup().folder() : build)
                 .values()) {
-            if (group.get(0).writesAnywhere() && builds.size() > 1) {
+            if (group.get(0).hasScript() && builds.size() > 1) {
                 scripts.run(group);
             } else {
                 build(group.get(0), false);
             }
         }
         scripts.dropOverwrittenNodes();
-        scripts.idleBuild()
-                .ifPresent(build -> events.accept(new RunEvent.BuildSkipped(
-                        build.setup().node(),
-                        "Warning: the build of " + build.setup().node() + variablesOf(build)
-                                + " has left the files of an earlier build as they were. If they should differ, let it"
-                                + " clean first, as make -B does.")));
     }
 
     private Predicate<Path> leftOutOfCopies() {
@@ -207,7 +204,7 @@ public final class NodeBuilds implements AutoCloseable {
         build.nodes().clear();
         fates.remove(build);
         try {
-            Built built = runScript(setup, steps(setup, isInContainer, variablesOf(build)), needsCopy);
+            Built built = runScript(build, needsCopy);
             for (List<Cell> same : CellGroup.by(
                             build.cells(),
                             cell -> List.of(
@@ -253,12 +250,14 @@ public final class NodeBuilds implements AutoCloseable {
         }
     }
 
-    private Built runScript(NodeSetup setup, BuildSteps steps, boolean needsCopy) throws InterruptedException {
+    private Built runScript(SharedBuild shared, boolean needsCopy) throws InterruptedException {
+        NodeSetup setup = shared.setup();
+        BuildSteps steps = steps(setup, isInContainer, variablesOf(shared));
         NodeBuild build = setup.build().orElseThrow();
         if (build.revision().isPresent()) {
             return runScriptAt(build.revision().get(), setup, steps);
         }
-        steps.runScript();
+        steps.runScript(shared.plannedFiles(), leftOutOfCopies());
         try {
             Path place =
                     needsCopy ? ScriptOutput.keep(setup.request(isInContainer), leftOutOfCopies()) : setup.folder();
@@ -365,7 +364,12 @@ public final class NodeBuilds implements AutoCloseable {
         return new BuildSteps(
                 setup.request(isForContainer),
                 logs.computeIfAbsent(log, BuildLog::new),
-                new BuildEvents(setup.node(), remark, log, stopSwitch, events));
+                new BuildEvents(setup.node(), remark, log, stopSwitch, events),
+                output -> isFresh() && builtAnew.add(output));
+    }
+
+    private boolean isFresh() {
+        return known.keepsAnswers() && !known.givesAnswers();
     }
 
     private static String fileName(NodeSetup setup) {

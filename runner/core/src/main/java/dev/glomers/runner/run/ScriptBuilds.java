@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -27,7 +26,6 @@ final class ScriptBuilds {
     /** The files that the commands of each build name, as it has left them. */
     private final Map<SharedBuild, FileSnapshot> named = new LinkedHashMap<>();
 
-    private Optional<SharedBuild> idle = Optional.empty();
 
     ScriptBuilds(Builder builder, Predicate<Path> isLeftOut) {
         this.builder = builder;
@@ -60,9 +58,6 @@ final class ScriptBuilds {
             if (hasChanged && !earlierCommands.isEmpty()) {
                 return false;
             }
-            if (hasSameCommand && before.isUntouchedIn(after) && idle.isEmpty()) {
-                idle = Optional.of(build);
-            }
             earlierCommands.add(build.namedFiles());
             before = after;
         }
@@ -72,11 +67,6 @@ final class ScriptBuilds {
     private void build(SharedBuild build, boolean needsCopy) throws InterruptedException {
         builder.build(build, needsCopy);
         named.put(build, FileSnapshot.of(List.of(), isLeftOut).next(build.namedFiles(), isLeftOut));
-    }
-
-    /** The first build that has written nothing, so that its node is that of an earlier build. */
-    Optional<SharedBuild> idleBuild() {
-        return idle;
     }
 
     /** A copy does not help against a script that writes outside of its directory. Call this after all builds. */

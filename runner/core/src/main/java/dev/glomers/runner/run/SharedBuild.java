@@ -1,5 +1,7 @@
 package dev.glomers.runner.run;
 
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import dev.glomers.bench.input.system.CommandReader;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.NodeSetup;
@@ -53,15 +55,26 @@ final class SharedBuild {
 
     /** Whether the user's script runs in the working tree, where it can overwrite what another one has made. */
     boolean writesAnywhere() {
-        return setup.build()
-                .filter(build -> build.hasOwnScript() && build.revision().isEmpty())
-                .isPresent();
+        return hasScript() && setup.build().flatMap(NodeSetup.NodeBuild::revision).isEmpty();
+    }
+
+    boolean hasScript() {
+        return setup.build().filter(NodeSetup.NodeBuild::hasOwnScript).isPresent();
+    }
+
+    /** The files that the commands of its cells name before the build. */
+    Set<Path> plannedFiles() {
+        return filesOf(cells.stream().map(Cell::resolvedNode).toList());
     }
 
     /** The files that the commands of its nodes name. */
     Set<Path> namedFiles() {
+        return filesOf(nodes.values());
+    }
+
+    private static Set<Path> filesOf(Collection<NodeSpec> nodes) {
         Set<Path> files = new TreeSet<>();
-        for (NodeSpec node : nodes.values()) {
+        for (NodeSpec node : new LinkedHashSet<>(nodes)) {
             if (node instanceof NodeSpec.Command command) {
                 Path folder = command.workplace().orElseThrow().folder();
                 command.ownFile().ifPresent(files::add);

@@ -1,5 +1,7 @@
 package dev.glomers.runner.programs.build;
 
+import java.util.Collection;
+import java.util.function.Predicate;
 import dev.glomers.bench.process.program.ForeignProgram;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.programs.choice.Candidates;
@@ -36,24 +38,54 @@ public final class BuildSteps {
     private final boolean hasScript;
     private final BuildLog log;
     private final BuildOwner owner;
+    private final Predicate<Path> buildsAnew;
 
     /** Returns why it failed; empty if it didn't. */
     private interface Step {
         Optional<String> run() throws IOException, InterruptedException;
     }
 
-    public BuildSteps(BuildRequest request, BuildLog log, BuildOwner owner) {
+    /** @param buildsAnew says whether the build with this directory must not trust earlier ones. It is asked once per build */
+    public BuildSteps(BuildRequest request, BuildLog log, BuildOwner owner, Predicate<Path> buildsAnew) {
         this.request = request;
         this.hasScript = !request.settings().script().isEmpty();
         this.log = log;
         this.owner = owner;
+        this.buildsAnew = buildsAnew;
     }
 
-    /** Runs the user's own script, if there is one, in the node's directory. */
-    public void runScript() throws InterruptedException {
+    /**
+     * Runs the user's own script, if there is one, in the node's directory.
+     *
+     * @param programs the files that the nodes' commands name, as far as they are known
+     * @param isLeftOut says which entries of the directory are no part of the node
+     */
+    public void runScript(Collection<Path> programs, Predicate<Path> isLeftOut) throws InterruptedException {
         if (hasScript) {
-            announce(request.settings().script(), () -> script(request.folder()));
+            announce(request.settings().script(), () -> scriptInWorkingTree(programs, isLeftOut));
         }
+    }
+
+    private Optional<String> scriptInWorkingTree(Collection<Path> programs, Predicate<Path> isLeftOut)
+            throws IOException, InterruptedException {
+        Path folder = request.folder();
+        if (isSkipped || !Files.isDirectory(folder)) {
+            return script(folder);
+        }
+        ScriptStamp stamp = new ScriptStamp(folder, request.settings(), isLeftOut);
+        if (buildsAnew.test(folder) || !stamp.isCurrent()) {
+            stamp.outdate(programs);
+        }
+        Optional<String> why = Optional.of("it was interrupted");
+        try {
+            why = script(folder);
+        } finally {
+            stamp.finish(why.isEmpty());
+        }
+        return why.or(() -> stamp.leftOver(programs)
+                .map(file -> "its script has written nothing, so " + shown(file)
+                        + " is still the program that other variables have made. Delete it in the script first, or pass"
+                        + " the value as an argument"));
     }
 
     /**
@@ -74,7 +106,9 @@ public final class BuildSteps {
         if (!Files.isDirectory(folder)) {
             return Optional.of("there is no directory " + folder);
         }
-        return hasScript && !isSkipped ? shell(request.settings().script(), folder) : Optional.empty();
+        return hasScript && !isSkipped
+                ? shell(Projects.exportsForScriptIn(folder), request.settings().script(), folder)
+                : Optional.empty();
     }
 
     /**
@@ -97,16 +131,15 @@ public final class BuildSteps {
         if (!Files.isDirectory(named) && projects.isEmpty()) {
             return Optional.empty();
         }
-        if (projects.isEmpty() && !hasScript) {
-            CompiledSources.in(named).newerThan(files.startable()).ifPresent(this::warnOfNewerSource);
-        }
         boolean hasBuiltFiles = Files.isRegularFile(named) || !files.startable().isEmpty();
         Announcement announcement = new Announcement(describe(projects));
         Map<Path, String> missingTools = new LinkedHashMap<>();
+        List<Path> builtRoots = new ArrayList<>();
         for (Project project : projects) {
             Optional<String> missing = isSkipped ? Optional.empty() : project.missingTool();
             if (missing.isEmpty()) {
                 files.addBuilt(project, built(project, announcement));
+                builtRoots.add(project.root());
             } else if (!hasBuiltFiles) {
                 throw new UnusableNodeException(
                         "a project in " + project.root() + ", but no " + missing.get() + " in the PATH",
@@ -118,8 +151,11 @@ public final class BuildSteps {
                     && files.startable().stream().noneMatch(file -> mayComeFrom(project, file))) {
                 missingTools.put(project.root(), "there is no " + missing.get() + " in the PATH");
             } else {
+                if (Files.isDirectory(named)) {
+                    requireCurrent(CompiledSources.in(project.root()), files, "install " + missing.get());
+                }
                 owner.warn("Warning: there is no " + missing.get() + " in the PATH to build " + project.root()
-                        + ". Its existing programs run, which may be out of date.");
+                        + ", so its programs run as they were built.");
                 if (Files.isRegularFile(named)) {
                     return Optional.empty();
                 }
@@ -128,6 +164,9 @@ public final class BuildSteps {
         missingTools.forEach(files::addUnbuilt);
         announcement.failures.forEach((part, failure) -> files.addUnbuilt(part, String.valueOf(failure.getMessage())));
         announcement.end(!files.startable().isEmpty());
+        if (Files.isDirectory(named) && !hasScript) {
+            requireCurrent(CompiledSources.in(named).outside(builtRoots), files, "add --build COMMAND or the key build");
+        }
         if (!projects.isEmpty() && files.possibleNodes().isEmpty()) {
             throw Files.exists(named)
                     ? NoNode.inProjects(projects, files)
@@ -142,9 +181,21 @@ public final class BuildSteps {
         return !isOfAnotherBuild && CompiledSources.in(project.root()).mayHaveMade(program);
     }
 
-    private void warnOfNewerSource(Path source) {
-        owner.warn("Warning: " + shown(source) + " is newer than the programs, which may be out of date."
-                + " To build them first, add --build COMMAND.");
+    /** Refuses the programs that nothing has built in this run, if one is older than its source. */
+    private void requireCurrent(CompiledSources sources, Candidates files, String howToBuild)
+            throws UnusableNodeException {
+        List<Path> prebuilt = files.startable().stream()
+                .filter(program -> Projects.rootOf(program).isEmpty())
+                .toList();
+        // The times in a checkout say nothing.
+        boolean hasTimes = !isSkipped && request.revision().isEmpty();
+        Optional<CompiledSources.Stale> stale = hasTimes ? sources.staleAmong(prebuilt) : Optional.empty();
+        if (stale.isPresent()) {
+            throw new UnusableNodeException(
+                    "the program " + inFolder(stale.get().program()) + ", which is older than "
+                            + inFolder(stale.get().source()),
+                    "build it again, or " + howToBuild + ". To test the old program, name its file as the node");
+        }
     }
 
     /** All projects share one line, since a solver may have a module for each challenge. */
@@ -160,8 +211,12 @@ public final class BuildSteps {
         if (request.revision().isPresent()) {
             return "a copy of " + request.revision().get();
         }
+        return inFolder(root);
+    }
+
+    private String inFolder(Path path) {
         return ShellWords.quoted(
-                root.startsWith(request.folder()) ? "./" + request.folder().relativize(root) : root.toString());
+                path.startsWith(request.folder()) ? "./" + request.folder().relativize(path) : path.toString());
     }
 
     private List<Project> projectsAt(Path named) {
@@ -175,10 +230,16 @@ public final class BuildSteps {
             throws InterruptedException, UnusableNodeException {
         Path root = project.root();
         String location = root.equals(request.folder()) ? "" : "in " + shown(root) + ", ";
+        boolean isAnew = buildsAnew.test(project.output());
         Project.Shell inRoot = new Project.Shell() {
             @Override
+            public boolean buildsAnew() {
+                return isAnew;
+            }
+
+            @Override
             public void run(String command) throws InterruptedException {
-                announcement.run(() -> shell(command, root).map(why -> location + why));
+                announcement.run(() -> shell("", command, root).map(why -> location + why));
             }
 
             @Override
@@ -198,11 +259,13 @@ public final class BuildSteps {
         }
     }
 
-    private Optional<String> shell(String command, Path directory) throws IOException, InterruptedException {
+    /** @param prefix commands that prepare the shell, and that no message names */
+    private Optional<String> shell(String prefix, String command, Path directory)
+            throws IOException, InterruptedException {
         List<String> words =
                 new ArrayList<>(request.revision().isPresent() ? GitCommand.outsideRepository() : List.of());
         // shell: a build is the user's own shell command, or that of a build tool with quoted words
-        words.addAll(List.of("/bin/sh", "-c", command));
+        words.addAll(List.of("/bin/sh", "-c", prefix + command));
         ProcessBuilder shell = new ProcessBuilder(words).directory(directory.toFile());
         shell.environment().putAll(request.settings().environment());
         return log.run(shell, command, request.limit(), owner);

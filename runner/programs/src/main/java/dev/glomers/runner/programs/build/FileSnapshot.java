@@ -86,9 +86,4 @@ public final class FileSnapshot {
     public boolean hasFewerFilesThan(FileSnapshot later) {
         return !files.keySet().containsAll(later.files.keySet());
     }
-
-    /** Whether no file was written, added or removed until the later snapshot. */
-    public boolean isUntouchedIn(FileSnapshot later) {
-        return files.equals(later.files);
-    }
 }

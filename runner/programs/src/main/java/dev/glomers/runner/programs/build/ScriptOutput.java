@@ -47,7 +47,7 @@ public final class ScriptOutput {
         Path parent = build.settings().directoryIn(folder).resolve("copy");
         TemporaryDirectory.delete(parent);
         Path copy = Files.createDirectories(parent.resolve(Objects.toString(folder.getFileName(), "root")));
-        Files.writeString(folder.resolve(Project.PROGRAMS).resolve(".gitignore"), "*\n");
+        Project.createDirectoryIn(folder);
         copyContent(folder, copy, isLeftOut);
         String[] siblings = folder.resolveSibling("").toFile().list();
         for (String name : siblings == null || siblings.length > MAX_LINKS ? new String[0] : siblings) {

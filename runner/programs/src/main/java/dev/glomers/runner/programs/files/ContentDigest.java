@@ -1,12 +1,16 @@
 package dev.glomers.runner.programs.files;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.nio.charset.StandardCharsets;
+import java.util.zip.ZipEntry;
 import dev.glomers.bench.support.Digest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import java.util.zip.ZipException;
@@ -30,15 +34,27 @@ public final class ContentDigest {
     public static String of(Path file) throws IOException {
         if (file.toString().endsWith(".jar")) {
             try (ZipFile jar = new ZipFile(file.toFile())) {
-                return Digest.of(jar.stream()
-                        .map(entry -> entry.getName() + " " + entry.getSize() + " " + entry.getCrc())
-                        .sorted()
-                        .collect(Collectors.joining("\n")));
+                List<String> entries = new ArrayList<>();
+                for (ZipEntry entry : Collections.list(jar.entries())) {
+                    entries.add(entry.getName() + " " + versionOf(entry, jar));
+                }
+                Collections.sort(entries);
+                return Digest.of(String.join("\n", entries));
             } catch (ZipException e) {
                 // Then it counts like any other file.
             }
         }
         return ofBytes(file);
+    }
+
+    /** Older plugins of Maven write the time of the build into a comment of {@code pom.properties}. */
+    private static String versionOf(ZipEntry entry, ZipFile jar) throws IOException {
+        if (!entry.getName().startsWith("META-INF/maven/") || !entry.getName().endsWith("/pom.properties")) {
+            return entry.getSize() + " " + entry.getCrc();
+        }
+        try (InputStream in = jar.getInputStream(entry)) {
+            return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1).replaceAll("(?m)^#.*", "");
+        }
     }
 
     /** Every byte counts, also in a jar. */

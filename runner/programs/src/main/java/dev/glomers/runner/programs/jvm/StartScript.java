@@ -1,5 +1,6 @@
 package dev.glomers.runner.programs.jvm;
 
+import dev.glomers.runner.programs.files.ContentDigest;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.programs.files.SharedFiles;
 import java.io.IOException;
@@ -37,12 +38,7 @@ public record StartScript(Path file) {
             throws IOException {
         List<String> jars = new ArrayList<>();
         for (Path entry : classPath) {
-            byte[] content = Files.isDirectory(entry) ? Jar.pack(entry, leftOut) : Files.readAllBytes(entry);
-            String stem = String.valueOf(entry.getFileName()).replaceAll("\\.jar$|[^\\w.-]", "");
-            String jar = LIBRARIES + "/" + stem + "-"
-                    + DigestUtils.sha256Hex(content).substring(0, DIGEST_LENGTH) + ".jar";
-            SharedFiles.write(file.resolveSibling(jar), content);
-            jars.add("$here/" + jar);
+            jars.add("$here/" + copy(entry, leftOut));
         }
         List<String> words = new ArrayList<>(main.javaOptions());
         if (!classPath.isEmpty() && Jar.isAt(classPath.get(0))) {
@@ -58,6 +54,28 @@ public record StartScript(Path file) {
         String text = HEAD + main.release() + ".\nhere=${0%/*}\n" + preferred
                 + "exec \"${JAVA_HOME:+$JAVA_HOME/bin/}java\"" + arguments;
         SharedFiles.write(file, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Returns the relative path of the entry's copy. A jar that was only built again keeps its name and its copy. */
+    private String copy(Path entry, Set<Path> leftOut) throws IOException {
+        if (Files.isDirectory(entry)) {
+            byte[] packed = Jar.pack(entry, leftOut);
+            String name = nameOf(entry, DigestUtils.sha256Hex(packed));
+            SharedFiles.write(file.resolveSibling(name), packed);
+            return name;
+        }
+        String digest = ContentDigest.of(entry);
+        String name = nameOf(entry, DigestUtils.sha256Hex(digest));
+        Path copy = file.resolveSibling(name);
+        if (!Files.exists(copy) || !ContentDigest.of(copy).equals(digest)) {
+            SharedFiles.write(copy, Files.readAllBytes(entry));
+        }
+        return name;
+    }
+
+    private static String nameOf(Path entry, String digest) {
+        String stem = String.valueOf(entry.getFileName()).replaceAll("\\.jar$|[^\\w.-]", "");
+        return LIBRARIES + "/" + stem + "-" + digest.substring(0, DIGEST_LENGTH) + ".jar";
     }
 
     /** The {@link MainClass#release} of its class; empty if the file is not such a script. */

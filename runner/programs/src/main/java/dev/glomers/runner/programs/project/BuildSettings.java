@@ -1,5 +1,7 @@
 package dev.glomers.runner.programs.project;
 
+import java.util.SortedMap;
+import dev.glomers.bench.process.program.TerminalVariables;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,14 @@ public record BuildSettings(String script, Map<String, String> environment, bool
         }
         byte[] key = JsonMapper.shared().writeValueAsBytes(List.of(script, new TreeMap<>(environment), isForContainer));
         return plain.resolve(PREFIX + DigestUtils.sha256Hex(key).substring(0, DIGEST_LENGTH));
+    }
+
+    /** A digest of all variables that can change the build: the further ones, and those that the user has exported. */
+    public String digestOfVariables() {
+        SortedMap<String, String> all = new TreeMap<>(System.getenv());
+        all.keySet().removeIf(TerminalVariables::contains);
+        all.putAll(environment);
+        return DigestUtils.sha256Hex(JsonMapper.shared().writeValueAsBytes(all));
     }
 
     static boolean isOwnDirectory(Path directory) {

@@ -57,7 +57,7 @@ final class BuildStamp {
                         project.launcher(),
                         project.isCompiled(),
                         JavaCommand.executable().toRealPath(),
-                        project.settings().environment(),
+                        project.settings().digestOfVariables(),
                         inherited)
                 .toString();
         this.mayReadOutside = buildFileMentions(root, "../");

@@ -1,5 +1,6 @@
 package dev.glomers.runner.programs.project;
 
+import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.programs.files.SharedFiles;
 import java.io.IOException;
@@ -21,6 +22,14 @@ import tools.jackson.databind.JsonNode;
 /** Builds the programs that {@code cargo metadata} lists. Cargo's messages then say where their executables are. */
 final class Cargo implements BuildTool {
     private static final String MANIFEST = "Cargo.toml";
+    private static final List<String> METADATA = List.of("metadata", "--no-deps", "--format-version=1");
+
+    /**
+     * The target directory, below the build's own. One that the user shares between projects would mix up their programs, since
+     * Cargo gives two checkouts of a package the same fingerprint.
+     */
+    private static final String TARGET = ".target";
+
     private static final Pattern WORKSPACE = Pattern.compile("(?m)^\\[workspace[].]");
 
     /** @param name the name of its {@link Product}, whereas {@code listed} has Cargo's */
@@ -61,6 +70,44 @@ final class Cargo implements BuildTool {
     /** Always runs Cargo, which quickly finds what has changed. */
     @Override
     public List<Product> build(Project project, Project.Shell shell) throws IOException, InterruptedException {
+        CargoStamp stamp = new CargoStamp(project);
+        if (shell.buildsAnew() || stamp.hasHiddenChange()) {
+            forgetOwnCrates(project, shell);
+        }
+        List<Product> products = buildCrates(project, shell);
+        stamp.save();
+        return products;
+    }
+
+    /** Dependencies stay compiled if possible, since they take most of the time. */
+    private static void forgetOwnCrates(Project project, Project.Shell shell) throws IOException, InterruptedException {
+        if (!Files.isDirectory(project.file(TARGET))) {
+            return;
+        }
+        List<String> words = new ArrayList<>(List.of("clean", "-q", "--release"));
+        Set<Path> members = new TreeSet<>(List.of(project.root()));
+        for (JsonNode workspace : project.ask(shell, "(" + command(project, project.root(), METADATA) + " || true)")) {
+            for (JsonNode member : workspace.path("packages")) {
+                words.add("--package=" + member.path("name").asString(""));
+                members.add(directory(member, project));
+            }
+        }
+        boolean hasOtherCrates = SourceTree.directories(project.root(), Projects::isOwn)
+                .anyMatch(directory -> Files.exists(directory.resolve(MANIFEST)) && !members.contains(directory));
+        if (hasOtherCrates) {
+            TemporaryDirectory.delete(project.file(TARGET));
+        } else {
+            shell.run(inOwnTarget(project) + command(project, project.root(), words));
+        }
+    }
+
+    /** A prefix for commands. Since version 1.91, Cargo can keep its fingerprints in a second directory. */
+    private static String inOwnTarget(Project project) {
+        Path target = project.root().relativize(project.file(TARGET));
+        return "CARGO_TARGET_DIR=" + target + " CARGO_BUILD_BUILD_DIR=" + target + " ";
+    }
+
+    private List<Product> buildCrates(Project project, Project.Shell shell) throws IOException, InterruptedException {
         List<Product> products = new ArrayList<>();
         Set<Path> known = new TreeSet<>();
         Path first = project.named().startsWith(project.root()) && isUsedIn(project.named())
@@ -70,7 +117,7 @@ final class Cargo implements BuildTool {
             if (!crate.equals(first) && (known.contains(crate) || !isWantedAlone(crate, project))) {
                 continue;
             }
-            String command = command(project, crate, List.of("metadata", "--no-deps", "--format-version=1"));
+            String command = command(project, crate, METADATA);
             // Cargo refuses a crate that its workspace neither lists nor excludes, which only matters if the user named
             // it.
             for (JsonNode workspace : project.ask(shell, crate.equals(first) ? command : "(" + command + " || true)")) {
@@ -166,8 +213,8 @@ final class Cargo implements BuildTool {
             target.listed().path("required-features").forEach(feature -> words.add("--features=" + feature.asString()));
         }
         List<Product> products = new ArrayList<>();
-        for (JsonNode message :
-                project.ask(shell, command(project, targets.get(0).crate(), List.copyOf(words)))) {
+        String command = inOwnTarget(project) + command(project, targets.get(0).crate(), List.copyOf(words));
+        for (JsonNode message : project.ask(shell, command)) {
             for (Target target : targets) {
                 if (target.isMadeBy(message)) {
                     SharedFiles.write(

@@ -50,7 +50,7 @@ final class Go implements BuildTool {
                 if (project.wants(main.name(), main.directory())) {
                     Path output = project.root().relativize(project.file(main.name()));
                     List<String> words = new ArrayList<>(List.of("build", "-o", output.toString()));
-                    words.addAll(1, reproducible(project));
+                    words.addAll(1, reproducible(project.root()));
                     main.sources()
                             .forEach(source -> words.add("./" + project.root().relativize(source)));
                     try {
@@ -77,8 +77,8 @@ final class Go implements BuildTool {
      * The flags with which the same sources give the same program, whose results are then known. Go would add the commit, and the
      * path of a temporary checkout. Other paths stay, so that explanations can quote the sources.
      */
-    private static List<String> reproducible(Project project) {
-        return OwnedDirectories.contain(project.root())
+    static List<String> reproducible(Path root) {
+        return OwnedDirectories.contain(root)
                 ? List.of("-buildvcs=false", "-trimpath")
                 : List.of("-buildvcs=false");
     }

@@ -28,6 +28,9 @@ final class Gradle implements JvmTool {
     private static final String OPTIONS = "-q --no-daemon --continue -Pkotlin.jvm.target.validation.mode=warning";
 
     private static final String MODELS = ".model";
+
+    /** Has the digest of the variables of the last complete build. Gradle does not notice if a task reads one directly. */
+    private static final String VARIABLES = ".variables";
     private static final Pattern WRAPPER_VERSION =
             Pattern.compile("(?m)^distributionUrl.*gradle-([0-9]{1,3})\\.([0-9]{1,3})");
 
@@ -76,13 +79,21 @@ final class Gradle implements JvmTool {
         try (InputStream script = Gradle.class.getResourceAsStream(INIT_SCRIPT)) {
             Files.write(project.scratch(INIT_SCRIPT), script.readAllBytes());
         }
-        String tasks = project.isCompiled() ? "glomersModel" : "assemble glomersBuilt glomersModel";
+        String variables = project.settings().digestOfVariables();
+        boolean isAnew = shell.buildsAnew() || !variables.equals(SourceTree.text(project.scratch(VARIABLES)));
+        if (isAnew) {
+            Files.deleteIfExists(project.scratch(VARIABLES));
+        }
+        String tasks = project.isCompiled()
+                ? "glomersModel"
+                : (isAnew ? "--rerun-tasks " : "") + "assemble glomersBuilt glomersModel";
         Optional<Jdk> jdk = wrapper(project.root())
                 .flatMap(script -> newestJava(project.root()))
                 .flatMap(Jdk::insteadOfNewerDefault);
         try {
             shell.run(project.javaHome(jdk) + project.launcher() + " " + OPTIONS + " -I " + Project.PROGRAMS + "/"
                     + INIT_SCRIPT + " " + tasks);
+            Files.writeString(project.scratch(VARIABLES), project.isCompiled() ? "" : variables);
             return new Compiled(modules(project, model -> true), true);
         } catch (BuildFailedException e) {
             Predicate<Path> isBuilt =

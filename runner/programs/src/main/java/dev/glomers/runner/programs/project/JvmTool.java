@@ -23,7 +23,7 @@ interface JvmTool extends BuildTool {
     default List<Product> build(Project project, Project.Shell shell)
             throws IOException, InterruptedException, UnusableNodeException {
         BuildStamp stamp = new BuildStamp(this, project);
-        if (stamp.isCurrent()) {
+        if (!shell.buildsAnew() && stamp.isCurrent()) {
             return new JvmProducts(this, project, stamp.modules()).write();
         }
         Compiled compiled = compile(project, shell);

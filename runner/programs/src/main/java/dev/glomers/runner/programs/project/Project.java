@@ -35,6 +35,11 @@ public record Project(BuildTool tool, Path root, Path named, BuildSettings setti
     public interface Shell {
         void run(String command) throws IOException, InterruptedException;
 
+        /** Whether the user has asked not to trust the earlier builds. */
+        default boolean buildsAnew() {
+            return false;
+        }
+
         /** Reports a module or a program that was not built. If this returns, the build continues without it. */
         default void leaveOut(Path part, BuildFailedException failure) {
             throw failure;
@@ -108,7 +113,7 @@ public record Project(BuildTool tool, Path root, Path named, BuildSettings setti
     /** Brings the programs that the user wants up to date, and returns them. */
     public List<Product> build(Shell shell) throws IOException, InterruptedException, UnusableNodeException {
         Files.createDirectories(output);
-        Files.writeString(scratch(".gitignore"), "*\n");
+        createDirectoryIn(root);
         List<Product> products = tool.build(this, shell);
         SharedFiles.write(productsFile(), JsonMapper.shared().writeValueAsBytes(products));
         if (isCompiled()) {
@@ -117,6 +122,14 @@ public record Project(BuildTool tool, Path root, Path named, BuildSettings setti
             Files.deleteIfExists(file(OWN_BUILD_MARK));
         }
         return products;
+    }
+
+    /** Creates the directory {@link #PROGRAMS}, which git ignores. */
+    public static void createDirectoryIn(Path root) throws IOException {
+        Path ignored = Files.createDirectories(root.resolve(PROGRAMS)).resolve(".gitignore");
+        if (!Files.exists(ignored)) {
+            Files.writeString(ignored, "*\n");
+        }
     }
 
     /** Continues a build without a program, and removes the executable of its earlier sources. */

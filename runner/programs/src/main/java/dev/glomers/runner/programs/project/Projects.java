@@ -63,12 +63,28 @@ public final class Projects {
         Map<Path, Project> byRoot = new LinkedHashMap<>();
         ofModule(named, named).or(() -> ofGoPackage(named)).ifPresent(project -> byRoot.put(project.root(), project));
         // A build runs the project's code, so a project that the user has not named must look like a node.
-        SourceTree.directories(
-                        named, below -> isOwn(below) && named.relativize(below).getNameCount() <= MAX_DEPTH)
+        SourceTree.directories(named, below -> isSearched(below, named))
                 .forEach(directory -> ofModule(directory, named)
                         .filter(project -> !byRoot.containsKey(project.root()) && mentionsProtocol(directory))
                         .ifPresent(project -> byRoot.put(project.root(), project)));
         return List.copyOf(byRoot.values());
+    }
+
+    /**
+     * Shell commands that prepare the tools which a user's script may start in this directory. Cargo then keeps its fingerprints
+     * apart for each checkout, as it does by default, and Go makes equal programs from equal sources. The user's flags for Go win.
+     */
+    public static String exportsForScriptIn(Path directory) {
+        String forCargo = "export CARGO_BUILD_BUILD_DIR='{workspace-root}/target'; ";
+        boolean usesGo = SourceTree.upFrom(directory).anyMatch(GO::isUsedIn)
+                || SourceTree.directories(directory, below -> isSearched(below, directory))
+                        .anyMatch(GO::isUsedIn);
+        String flags = String.join(" ", Go.reproducible(directory));
+        return forCargo + (usesGo ? "export GOFLAGS=\"" + flags + " $(go env GOFLAGS 2>/dev/null)\"; " : "");
+    }
+
+    private static boolean isSearched(Path directory, Path top) {
+        return isOwn(directory) && top.relativize(directory).getNameCount() <= MAX_DEPTH;
     }
 
     private static Project project(BuildTool tool, Path module, Path named) {

@@ -96,7 +96,7 @@ public final class SourceTree {
     }
 
     /** Empty if the file is missing or damaged. */
-    static <T> Optional<T> json(Path file, Class<T> type) {
+    public static <T> Optional<T> json(Path file, Class<T> type) {
         try {
             return Optional.ofNullable(JsonMapper.shared().readValue(text(file), type));
         } catch (JacksonException e) {
