@@ -66,7 +66,17 @@ final class CurrentBuildsIT {
 
         String said = fails(RUN);
 
-        assertTrue(said.contains("ANSWER=0 fails in the one test. ANSWER=1 passes"), said);
+        assertTrue(said.contains("With ANSWER=0, the one test fails.") && said.contains("1 of 2 tests meet"), said);
+    }
+
+    @Test
+    void theFlagBuildGetsEachValueOfAnAxisToo() throws Exception {
+        writeMakefile();
+        experiment("node: {cwd: ., command: [./out/node]}\nmatrix: {env.ANSWER: ['1', '0']}");
+
+        String said = fails("ANSWER=1 " + RUN + " --build make");
+
+        assertTrue(said.contains("1 of 2 tests meet"), said);
     }
 
     @Test
@@ -175,7 +185,20 @@ final class CurrentBuildsIT {
         project.shell(run + " --revision HEAD~1");
         fails(run);
         project.shell("git checkout -q HEAD~1 src && " + run);
+        String again = project.shell("echo text >README && git add README && git commit -qm text && " + run);
+        assertTrue(again.contains(REUSED), again);
         fails("mv wrong.rs src/main.rs && " + run);
+    }
+
+    @Test
+    @Tag("long")
+    void aScriptWithASharedDirectoryOfCargoRunsNoOtherCommit() throws Exception {
+        commitRightAndWrongCrate();
+        experiment("node: {command: ./start, build: 'cargo build && cp $CARGO_TARGET_DIR/debug/start .'}");
+        String run = "CARGO_TARGET_DIR=\"$PWD/../shared\" " + RUN;
+
+        project.shell(run + " --revision HEAD~1");
+        fails(run);
     }
 
     @Test

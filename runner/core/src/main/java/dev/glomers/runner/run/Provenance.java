@@ -77,11 +77,6 @@ public final class Provenance {
         return facts;
     }
 
-    /** The name of the fact with the commit that a node's revision has meant. */
-    public static String commitFact(NodeSetup node) {
-        return "revision of " + node.node();
-    }
-
     /**
      * The beginning of the facts about a cell's node. Its name is that of its entry in {@code nodes}, or else that of its program's
      * file, so it does not depend on how the node was built.
@@ -183,11 +178,6 @@ public final class Provenance {
         List<Cell> changed = new ArrayList<>(built);
         changed.removeAll(new HashSet<>(planned));
         SortedMap<String, String> facts = ofNodes(changed, true);
-        for (NodeSetup setup : NodeSetup.toBuild(planned)) {
-            setup.build()
-                    .flatMap(NodeSetup.NodeBuild::revision)
-                    .ifPresent(revision -> facts.put(commitFact(setup), revision.commit()));
-        }
         // A node that was not built has a commit too.
         Set<String> seen = changed.stream()
                 .flatMap(cell -> cell.setup().stream())

@@ -164,8 +164,10 @@ public final class NodeOption {
         probes.useMemory(builds == null ? ProbeMemory.NONE : builds.probeMemory());
         choosesVariables = experiment.cells().stream().anyMatch(Cell::choosesVariables);
         if (nodes.isEmpty()) {
-            warnOfBuildWithoutVariables(experiment.cells(), out);
-            return new ChosenNodes(new OwnNodes(experiment, List.of()), new ProgramFates(List.of()), Optional.empty());
+            Experiment built =
+                    experiment.only(experiment.cells().stream().map(this::withBuild).toList());
+            warnOfBuildWithoutVariables(built.cells(), out);
+            return new ChosenNodes(new OwnNodes(built, List.of()), new ProgramFates(List.of()), Optional.empty());
         }
         List<Given> given = given(experiment);
         List<OwnNodes.Replacement> all = given.stream().map(Given::node).toList();
@@ -204,7 +206,20 @@ public final class NodeOption {
                 found.kept().text().filter(text -> !found.fates().isEmpty()));
     }
 
-    /** Only a node that {@link #isBuiltLater} gets a build for each test. */
+    /** Lets {@code --build} run with the variables of this test, if the experiment's node is in the current directory. */
+    private Cell withBuild(Cell cell) {
+        if (build.isEmpty() || !cell.choosesVariables() || !(cell.node() instanceof NodeSpec.Command command)) {
+            return cell;
+        }
+        return command.workplace()
+                .filter(setup -> setup.build().isEmpty() && setup.folder().equals(WorkingDirectory.get()))
+                .map(setup -> setup.with(setup.folder(), Optional.of(NodeSetup.NodeBuild.of(build))))
+                .map(setup ->
+                        cell.with(new NodeSpec.Command(command.executable(), command.arguments(), Optional.of(setup))))
+                .orElse(cell);
+    }
+
+    /** Only a node that {@link #isBuiltLater}, or that is in the current directory, gets a build for each test. */
     private void warnOfBuildWithoutVariables(List<Cell> cells, Consumer<String> out) {
         boolean lacksVariables = cells.stream()
                 .filter(Cell::choosesVariables)

@@ -27,13 +27,6 @@ import java.util.stream.Collectors;
 
 /** The steps that build one node. They share a log, and each is announced to the owner. */
 public final class BuildSteps {
-    /**
-     * With {@code skip}, nodes count as built. A container that reproduces a cell has no compiler, and can't write to
-     * the node.
-     */
-    private static final String BUILDS_VARIABLE = "GLOMERS_BUILDS";
-
-    private final boolean isSkipped = "skip".equals(System.getenv(BUILDS_VARIABLE));
     private final BuildRequest request;
     private final boolean hasScript;
     private final BuildLog log;
@@ -69,7 +62,7 @@ public final class BuildSteps {
     private Optional<String> scriptInWorkingTree(Collection<Path> programs, Predicate<Path> isLeftOut)
             throws IOException, InterruptedException {
         Path folder = request.folder();
-        if (isSkipped || !Files.isDirectory(folder)) {
+        if (!Files.isDirectory(folder)) {
             return script(folder);
         }
         ScriptStamp stamp = new ScriptStamp(folder, request.settings(), isLeftOut);
@@ -106,7 +99,7 @@ public final class BuildSteps {
         if (!Files.isDirectory(folder)) {
             return Optional.of("there is no directory " + folder);
         }
-        return hasScript && !isSkipped
+        return hasScript
                 ? shell(Projects.exportsForScriptIn(folder), request.settings().script(), folder)
                 : Optional.empty();
     }
@@ -136,7 +129,7 @@ public final class BuildSteps {
         Map<Path, String> missingTools = new LinkedHashMap<>();
         List<Path> builtRoots = new ArrayList<>();
         for (Project project : projects) {
-            Optional<String> missing = isSkipped ? Optional.empty() : project.missingTool();
+            Optional<String> missing = project.missingTool();
             if (missing.isEmpty()) {
                 files.addBuilt(project, built(project, announcement));
                 builtRoots.add(project.root());
@@ -188,7 +181,7 @@ public final class BuildSteps {
                 .filter(program -> Projects.rootOf(program).isEmpty())
                 .toList();
         // The times in a checkout say nothing.
-        boolean hasTimes = !isSkipped && request.revision().isEmpty();
+        boolean hasTimes = request.revision().isEmpty();
         Optional<CompiledSources.Stale> stale = hasTimes ? sources.staleAmong(prebuilt) : Optional.empty();
         if (stale.isPresent()) {
             throw new UnusableNodeException(
@@ -248,7 +241,7 @@ public final class BuildSteps {
             }
         };
         try {
-            return isSkipped ? project.lastBuilt() : project.build(inRoot);
+            return project.build(inRoot);
         } catch (BuildFailedException e) {
             inRoot.leaveOut(root, e);
             return List.of();

@@ -1,7 +1,7 @@
 package dev.glomers.runner.programs.project;
 
 import java.util.SortedMap;
-import dev.glomers.bench.process.program.TerminalVariables;
+import dev.glomers.bench.process.program.InheritedVariables;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +34,7 @@ public record BuildSettings(String script, Map<String, String> environment, bool
 
     /** A digest of all variables that can change the build: the further ones, and those that the user has exported. */
     public String digestOfVariables() {
-        SortedMap<String, String> all = new TreeMap<>(System.getenv());
-        all.keySet().removeIf(TerminalVariables::contains);
+        SortedMap<String, String> all = new TreeMap<>(InheritedVariables.of(System.getenv()));
         all.putAll(environment);
         return DigestUtils.sha256Hex(JsonMapper.shared().writeValueAsBytes(all));
     }

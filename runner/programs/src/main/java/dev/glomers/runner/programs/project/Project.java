@@ -3,7 +3,6 @@ package dev.glomers.runner.programs.project;
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.support.NodeHost;
 import dev.glomers.bench.support.ShellWords;
-import dev.glomers.runner.programs.files.SharedFiles;
 import dev.glomers.runner.programs.files.UnusableNodeException;
 import dev.glomers.runner.programs.jvm.Jdk;
 import java.io.IOException;
@@ -12,7 +11,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.commons.codec.digest.DigestUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -115,7 +113,6 @@ public record Project(BuildTool tool, Path root, Path named, BuildSettings setti
         Files.createDirectories(output);
         createDirectoryIn(root);
         List<Product> products = tool.build(this, shell);
-        SharedFiles.write(productsFile(), JsonMapper.shared().writeValueAsBytes(products));
         if (isCompiled()) {
             Files.writeString(file(OWN_BUILD_MARK), "");
         } else {
@@ -153,19 +150,6 @@ public record Project(BuildTool tool, Path root, Path named, BuildSettings setti
         }
         return jdk.map(chosen -> "JAVA_HOME=" + ShellWords.quoted(chosen.home()) + " ")
                 .orElse("");
-    }
-
-    /** What the last {@link #build} returned, for a location in which the tool can't run. */
-    public List<Product> lastBuilt() {
-        if (Projects.rootOf(named).isPresent() && Files.exists(file(SourceTree.name(named)))) {
-            return List.of(new Product(SourceTree.name(named), false));
-        }
-        return SourceTree.json(productsFile(), Product[].class).map(List::of).orElse(List.of());
-    }
-
-    private Path productsFile() {
-        String part = named.startsWith(root) ? flatName(named) : "";
-        return file(".products/" + DigestUtils.sha256Hex(part) + ".json");
     }
 
     /** A file of this build. */

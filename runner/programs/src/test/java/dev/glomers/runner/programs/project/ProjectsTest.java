@@ -140,7 +140,6 @@ final class ProjectsTest {
                 }));
 
         assertEquals(List.of(new Product("Base", true), new Product("Node", false)), products);
-        assertEquals(products, project().lastBuilt());
     }
 
     @Test
