@@ -65,6 +65,7 @@ static void add_directory(const char *path) {
     if (directory_count == MAX_DIRECTORIES || !realpath(path, real) || is_system_directory(real)) return;
     for (int i = 0; i < directory_count; i++)
         if (path_below(real, directories[i].real)) return;
+    note_used_directory(path);
     directories[directory_count++] = (struct node_directory){strdup(*path == '/' ? path : real), strdup(real), ""};
 }
 

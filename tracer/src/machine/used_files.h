@@ -8,8 +8,11 @@
 // count, with their descendants. Call it before the tracer enters any namespace.
 void list_used_files_in(const char *path, const char *program);
 
-// Returns whether there is a list.
-bool has_list_of_used_files(void);
+// Returns whether the list needs a stop at this syscall, which may have none otherwise.
+bool stops_for_used_files(long number);
+
+// Lists a directory that programs will see under another name, which lacks the links in this one.
+void note_used_directory(const char *path);
 
 // Declares that the directory `source` has also been mounted at `target`.
 void note_mirror(const char *source, const char *target);
@@ -21,5 +24,5 @@ void note_executed_file(struct thread *t, uint64_t path, uint64_t first_argument
 // Looks at any syscall before its handler does, and lists the path that it uses.
 void note_used_file(struct thread *t);
 
-// Lists the paths that the shim has logged. The tracer must have the turn.
+// Completes the list with the paths that the shim has logged. The tracer must have the turn.
 void note_logged_paths(void);

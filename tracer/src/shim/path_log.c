@@ -35,11 +35,11 @@ void log_path(struct thread *t, const struct syscall *call, int index) {
     const char *name = (const char *) call->args[index];
     char first = 0;
     if (!t->lists_used_files || !name || !copy_from_program(&first, name, 1) || !first) return;
-    if (log->length > PATH_LOG_SIZE - 2 * PATH_MAX - 1) {
+    if (log->length > PATH_LOG_SIZE - 2 * PATH_MAX - 2) {
         log->has_overflowed = true;
         return;
     }
-    char *path = log->text + log->length, *end = path;
+    char *entry = log->text + log->length, *path = entry + 1, *end = path;
     if (first != '/') {
         end += read_directory(index ? (int) call->args[0] : AT_FDCWD, path);
         if (end == path || *path != '/') return;
@@ -48,7 +48,12 @@ void log_path(struct thread *t, const struct syscall *call, int index) {
     // The syscall fails for a longer name, and for one at an invalid address.
     for (int i = 0; i == 0 || end[-1]; i++)
         if (i == PATH_MAX || !copy_from_program(end++, name + i, 1)) return;
-    uint64_t hash = hash_path(path), *recent = &log->recent[hash % RECENT_PATHS];
+    *entry = (char) use_of_call((long) call->number);
+    uint64_t hash = hash_path(path);
+    log->examinations = (hash == log->last_path ? log->examinations : 0) + (*entry == USE_EXAMINED);
+    log->last_path = hash;
+    hash += (unsigned char) *entry;
+    uint64_t *recent = &log->recent[hash % RECENT_PATHS];
     if (*recent == hash) return;
     *recent = hash;
     log->length = (uint32_t) (end - log->text);

@@ -480,7 +480,7 @@ static unsigned action_for(int number) {
         || (shared->processors && has_rule(processor_rules, COUNT(processor_rules), number))
         || ((is_disk_simulated() || is_watched_call(number)) && has_rule(disk_rules, COUNT(disk_rules), number))
         || (shared->sealed.is_enabled && has_rule(sealed_rules, COUNT(sealed_rules), number))
-        || (number == SYS_execve && has_list_of_used_files())
+        || stops_for_used_files(number)
         || (shared->sealed.simulates_accounts && has_rule(account_rules, COUNT(account_rules), number)))
         return SECCOMP_RET_TRACE;
     // An errno of 0 makes the syscall succeed.

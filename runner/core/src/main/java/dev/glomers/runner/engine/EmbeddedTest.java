@@ -1,5 +1,7 @@
 package dev.glomers.runner.engine;
 
+import dev.glomers.bench.process.cache.UsedFiles;
+import dev.glomers.bench.input.lookup.WorkloadLoader;
 import dev.glomers.bench.cli.screen.Abort;
 import dev.glomers.bench.cli.screen.ConsoleOutput;
 import dev.glomers.bench.cli.screen.TestScreen;
@@ -46,6 +48,9 @@ final class EmbeddedTest {
         HarnessOutcome outcome = runWithinLimit();
         attempt.used().ifPresent(files -> {
             Tracer.collect(usedFilesList(), files, Optional::of);
+            outcome.plan().stream()
+                    .flatMap(plan -> WorkloadLoader.jarsOfCheckers(plan.workload()).stream())
+                    .forEach(jar -> files.add(jar, UsedFiles.Use.READ));
             // The test may have left virtual time after a first attempt.
             if (outcome.plan().filter(plan -> plan.clock() == Clock.REAL).isPresent()) {
                 files.noteGap();

@@ -11,9 +11,12 @@ public final class SystemFiles {
             .map(Path::of)
             .toList();
 
+    /** Many images have the user's project here. */
+    private static final Path SOURCES = Path.of("/usr/src");
+
     private SystemFiles() {}
 
     public static boolean include(Path path) {
-        return TREES.stream().anyMatch(path::startsWith);
+        return TREES.stream().anyMatch(path::startsWith) && !path.startsWith(SOURCES);
     }
 }

@@ -1,5 +1,7 @@
 package dev.glomers.bench.input.lookup;
 
+import dev.glomers.bench.input.secret.HiddenValues;
+import java.util.List;
 import dev.glomers.bench.check.CheckOptions;
 import dev.glomers.bench.check.Checkers;
 import dev.glomers.bench.support.Nearest;
@@ -66,6 +68,18 @@ public final class WorkloadLoader {
     public static boolean hasClassOfUser(NamedWorkload workload) {
         return workload.jarDirectory().isPresent()
                 || JarClass.of(workload.flag(), Path.of("")).isPresent();
+    }
+
+    /** The jars of the checkers that a workload in YAML names. */
+    public static List<Path> jarsOfCheckers(NamedWorkload workload) {
+        if (workload.jarDirectory().isEmpty()) {
+            return List.of();
+        }
+        Path directory = workload.jarDirectory().get();
+        return HiddenValues.valuesIn(workload.definition().orElse("")).values().stream()
+                .flatMap(value -> JarClass.of(value.text(), directory).stream())
+                .map(JarClass::jar)
+                .toList();
     }
 
     /** Whether the workload has the check {@code serial}. False for one that can't be used, which its test reports. */

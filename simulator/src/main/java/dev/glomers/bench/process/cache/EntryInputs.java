@@ -1,5 +1,6 @@
 package dev.glomers.bench.process.cache;
 
+import java.util.Set;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.glomers.bench.process.cache.UsedFiles.Use;
@@ -29,10 +30,12 @@ public final class EntryInputs {
     public static boolean save(UsedFiles used, Instant start, Path file) throws IOException {
         List<String> fields = new ArrayList<>();
         boolean isCurrent = true;
-        for (Map.Entry<Path, Use> each : used.all().entrySet()) {
-            if (each.getValue() != Use.WRITTEN) {
-                String input = (each.getValue() == Use.READ ? READ : LISTED)
-                        + each.getKey().toString();
+        for (Map.Entry<Path, Set<Use>> each : used.all().entrySet()) {
+            Set<Use> uses = each.getValue();
+            boolean isOutput = uses.contains(Use.WRITTEN) || uses.contains(Use.LOGGED_TO);
+            if (!isOutput && !each.getKey().toString().contains(UsedFiles.DERIVED)) {
+                boolean isListed = uses.contains(Use.LISTED) || uses.contains(Use.LISTED_FOR_IMPORTS);
+                String input = (isListed ? LISTED : READ) + each.getKey().toString();
                 fields.addAll(List.of(input, stateOf(input)));
                 isCurrent &= !UsedFiles.hasChangedSince(each.getKey(), start);
             }

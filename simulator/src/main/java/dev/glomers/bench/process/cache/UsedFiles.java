@@ -1,5 +1,7 @@
 package dev.glomers.bench.process.cache;
 
+import java.util.EnumSet;
+import java.util.Set;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.glomers.bench.process.tracer.Monitoring;
@@ -10,13 +12,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -25,13 +25,24 @@ import java.util.stream.Stream;
  * the tracer lists them, as tracer/SEALED.md describes.
  */
 public final class UsedFiles {
-    /** How a program has used a path. If it has done so in several ways, the last of these counts. */
+    /** How a program has used a path. */
     public enum Use {
-        /** It was read, examined or executed, or it was missing. */
+        /** It was opened for reading or executed, or it was missing then. */
         READ('r'),
+        /** The program has asked for its status, which has its time of modification. */
+        EXAMINED('s'),
+        /** The program has only learned whether it exists, or where a link leads. */
+        LOOKED_UP('a'),
+        /** It existed at one of those three uses. */
+        FOUND('f'),
         LISTED('l'),
-        /** One process has listed the unchanged directory more than once. */
-        LISTED_AGAIN('L'),
+        /** Python has listed the directory in the way in which it looks for modules. */
+        LISTED_FOR_IMPORTS('i'),
+        /** It was opened in a way that shows neither its earlier content nor whether it existed. */
+        LOGGED_TO('o'),
+        /** The directory was made. */
+        MADE('m'),
+        /** It was changed in any other way. */
         WRITTEN('w');
 
         private final char letter;
@@ -49,7 +60,7 @@ public final class UsedFiles {
     /** The tracer has made the paths of a node that begin with this text. */
     private static final String OF_TRACER = "/run/.";
 
-    private final SortedMap<Path, Use> uses = new TreeMap<>();
+    private final SortedMap<Path, Set<Use>> uses = new TreeMap<>();
     private boolean isComplete = true;
     private boolean dependsOnChance;
 
@@ -63,7 +74,7 @@ public final class UsedFiles {
         String text = Files.exists(list) ? new String(Files.readAllBytes(list), UTF_8) : "";
         // All nodes of a test append nearly the same entries.
         for (String entry : new LinkedHashSet<>(List.of(text.split(SEPARATOR, -1)))) {
-            if (entry.isEmpty() || entry.contains(DERIVED)) {
+            if (entry.isEmpty() || entry.contains(DERIVED) && entry.charAt(0) != Use.READ.letter) {
                 continue;
             }
             if (entry.equals(Monitoring.CHANCE)) {
@@ -92,7 +103,7 @@ public final class UsedFiles {
     public void add(Path path, Use use) {
         // A node has its own temporary directories.
         boolean isOwn = path.toString().matches("(/var)?/(tmp|run)");
-        uses.merge(path, isOwn ? Use.READ : use, BinaryOperator.maxBy(Comparator.naturalOrder()));
+        uses.computeIfAbsent(path, first -> EnumSet.noneOf(Use.class)).add(isOwn ? Use.READ : use);
     }
 
     /** Records that programs have used files which nobody has listed. */
@@ -114,7 +125,7 @@ public final class UsedFiles {
     }
 
     /** The paths are absolute, and may have {@code ..} behind a link. */
-    public SortedMap<Path, Use> all() {
+    public SortedMap<Path, Set<Use>> all() {
         return Collections.unmodifiableSortedMap(uses);
     }
 

@@ -26,6 +26,9 @@ public record Monitoring(
     /** In the list of used files, this entry says that the real clock or the machine may have decided the result. */
     public static final String CHANCE = "?";
 
+    /** The letter of a path that a node has only looked up. */
+    private static final String LOOKED_UP = "a";
+
     /** Returns the tracer's options for the next life of the node. */
     List<String> tracerFlags(TemporaryDirectory temporary) throws IOException {
         // shell: -c is an option of the tracer here, and no shell is started.
@@ -43,9 +46,18 @@ public record Monitoring(
         return flags;
     }
 
-    /** Adds {@link #CHANCE} to the list, to which tracers may still be writing. */
     void noteChance() {
+        append(CHANCE);
+    }
+
+    /** The tracer starts in this directory, and so never sees the links in its path. */
+    void noteWorkingDirectory(Path directory) {
+        append(LOOKED_UP + directory.toAbsolutePath());
+    }
+
+    /** Tracers may be writing to the list meanwhile. */
+    private void append(String entry) {
         usedFiles.ifPresent(list -> Uncheck.run(
-                () -> Files.writeString(list, CHANCE + '\0', StandardOpenOption.CREATE, StandardOpenOption.APPEND)));
+                () -> Files.writeString(list, entry + '\0', StandardOpenOption.CREATE, StandardOpenOption.APPEND)));
     }
 }

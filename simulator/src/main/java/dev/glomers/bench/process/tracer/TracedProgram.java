@@ -158,6 +158,7 @@ public record TracedProgram(
             }
         }
         command.addAll(onMachine.words(ownStorage));
+        monitoring.noteWorkingDirectory(onMachine.directory());
         return onMachine.reproducibleProcess(command, ownStorage, environment);
     }
 

@@ -1,5 +1,6 @@
 package dev.glomers.runner.run.identity;
 
+import java.util.Optional;
 import dev.glomers.bench.process.cache.UsedFiles;
 import dev.glomers.bench.process.program.ProgramSources;
 import dev.glomers.bench.support.Digest;
@@ -17,72 +18,100 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Describes what a node would find at a path. Times do not count, so a file that is built again keeps its state. */
+/** Describes what a node would find at a path, or the {@link Aspect} that the path stands for. */
 final class FileStates {
     /** As the last name of a path, this stands for the names of all entries of the directory. */
     static final String ALL_ENTRIES = "*";
 
-    /** The same for only the entries that Python could import. */
-    static final String PYTHON_MODULES = "*.py";
-
+    private static final String UNREADABLE = "unreadable";
     private static final List<String> MODULE_ENDINGS = List.of(".py", ".pyc", ".so");
     private static final int MAX_NAMED_ENTRIES = 50;
-
-    /** A larger file of the operating system counts by its size and time. Reading a JDK's would cost 2 % of a short run. */
-    private static final long MAX_READ_SYSTEM_BYTES = 4 << 20;
 
     /** The digests by the status of their files, so that a run reads each version once. */
     private final Map<String, String> digests = new ConcurrentHashMap<>();
 
-    /** The same on each machine that has the same files. */
+    /** The state of a file has no time, so it is the same in each copy, and after the file was built again. */
     String of(Path path) {
         try {
-            if (path.endsWith(ALL_ENTRIES) || path.endsWith(PYTHON_MODULES)) {
-                return listing(
-                        path.resolveSibling(""), path.endsWith(ALL_ENTRIES) ? any -> true : FileStates::isModule);
+            Optional<Aspect> aspect = Aspect.of(path);
+            if (aspect.isPresent()) {
+                return stateOf(aspect.get());
             }
-            return (Files.isSymbolicLink(path) ? "link to " + Files.readSymbolicLink(path) + ", " : "") + target(path);
+            return Files.isSymbolicLink(path) ? "link to " + Files.readSymbolicLink(path) + ", " + target(path) : target(path);
         } catch (IOException e) {
-            return "unreadable";
+            return UNREADABLE;
         }
     }
 
-    /** The same, but a large file of the system also counts by its time of change, which no program can set back. */
+    /** No state depends on the machine any more than {@link #of} does. */
     String onThisMachine(Path path) {
-        try {
-            return of(path) + (isKnownByTime(path) ? " " + Files.getAttribute(path, "unix:ctime") : "");
-        } catch (IOException e) {
-            return "unreadable";
-        }
+        return of(path);
     }
 
-    private static boolean isKnownByTime(Path path) throws IOException {
-        return SystemFiles.include(path) && Files.isRegularFile(path) && Files.size(path) > MAX_READ_SYSTEM_BYTES;
+    private static String stateOf(Aspect aspect) throws IOException {
+        return switch (aspect.kind()) {
+            case ENTRIES, PYTHON_MODULES -> listing(aspect);
+            case TIME -> Files.getLastModifiedTime(aspect.subject()).toString();
+            case GONE -> "gone";
+            case ORDER -> {
+                Path other = aspect.subject().resolveSibling(String.join("", aspect.names()));
+                FileTime time = Files.getLastModifiedTime(aspect.subject());
+                yield time.compareTo(Files.getLastModifiedTime(other)) > 0 ? "yes" : "no";
+            }
+        };
     }
 
     /** Whether the state may be another one than a program has seen that began at this time. */
     static boolean mayHaveChangedSince(Path path, Instant start) {
-        if (Files.exists(path)) {
+        Optional<Aspect> aspect = Aspect.of(path);
+        if (aspect.isEmpty()) {
             return UsedFiles.hasChangedSince(path, start) || Files.isSymbolicLink(path) && isNewer(path, start);
         }
-        // A file may have been deleted, or the entries of a listed directory may have changed.
+        return switch (aspect.get().kind()) {
+            case ENTRIES, PYTHON_MODULES -> mayHaveOtherEntries(aspect.get(), start);
+            case GONE -> mayBeDeleted(aspect.get().subject(), start);
+            // The files are inputs too.
+            case TIME, ORDER -> false;
+        };
+    }
+
+    /** A directory also changes if it gets an entry that does not count, such as a log. */
+    private static boolean mayHaveOtherEntries(Aspect listing, Instant start) {
+        if (!isNewer(listing.subject(), start)) {
+            return false;
+        }
+        List<Path> recent = IfReadable.get(() -> entriesOf(listing.subject())).orElse(List.of()).stream()
+                .filter(entry -> isNewer(entry, start))
+                .toList();
+        return recent.isEmpty() || recent.stream().anyMatch(entry -> counts(entry, listing));
+    }
+
+    /** A node in a container, or with its own temporary directories, also finds files that this machine never had. */
+    private static boolean mayBeDeleted(Path path, Instant start) {
         Path directory = path;
         while (!Files.exists(directory)) {
             directory = directory.resolveSibling("");
         }
-        // Other programs write to the first all the time, and Python makes the second as soon as it imports a module.
-        boolean isAlwaysChanging =
-                directory.toString().matches("(/var)?/tmp") || isNewer(directory.resolve(UsedFiles.DERIVED), start);
-        return !isAlwaysChanging && isNewer(directory, start);
+        return !directory.toString().matches("(/var)?/tmp") && isNewer(directory, start);
+    }
+
+    /** Whether the first file was last changed after the second one. False if one is missing. */
+    static boolean hasChangedAfter(Path first, Path second) {
+        return timeOfChange(second)
+                .filter(time -> isNewer(first, time.plusNanos(1)))
+                .isPresent();
     }
 
     private static boolean isNewer(Path path, Instant start) {
+        return timeOfChange(path).filter(time -> !time.isBefore(start)).isPresent();
+    }
+
+    /** No program can set this time back. */
+    private static Optional<Instant> timeOfChange(Path path) {
         return IfReadable.get(() -> (FileTime) Files.getAttribute(path, "unix:ctime", LinkOption.NOFOLLOW_LINKS))
-                .filter(time -> !time.toInstant().isBefore(start))
-                .isPresent();
+                .map(FileTime::toInstant);
     }
 
     private String target(Path path) throws IOException {
@@ -91,9 +120,6 @@ final class FileStates {
         }
         if (!Files.isRegularFile(path)) {
             return Files.isDirectory(path) ? "directory" : "special file";
-        }
-        if (isKnownByTime(path)) {
-            return Digest.of(Files.size(path) + " " + Files.getLastModifiedTime(path));
         }
         String status = ContentDigest.statusOf(path);
         String digest = digests.get(status);
@@ -107,20 +133,30 @@ final class FileStates {
         return digest;
     }
 
-    private static String listing(Path directory, Predicate<Path> counts) throws IOException {
-        if (!Files.isDirectory(directory)) {
+    private static String listing(Aspect listing) throws IOException {
+        if (!Files.isDirectory(listing.subject())) {
             return Identity.MISSING;
         }
+        List<String> names = entriesOf(listing.subject()).stream()
+                .filter(entry -> counts(entry, listing))
+                .map(entry -> entry.getFileName() + "/")
+                .sorted()
+                .toList();
+        String all = String.join("", names);
+        return names.size() > MAX_NAMED_ENTRIES ? Digest.of(all) : Identity.ENTRIES + all;
+    }
+
+    private static List<Path> entriesOf(Path directory) throws IOException {
         try (Stream<Path> entries = Files.list(directory)) {
-            List<String> names = entries.filter(
-                            entry -> !entry.endsWith(UsedFiles.DERIVED) && !entry.endsWith(Project.PROGRAMS))
-                    .filter(counts)
-                    .map(entry -> entry.getFileName() + "/")
-                    .sorted()
-                    .toList();
-            String all = String.join("", names);
-            return names.size() > MAX_NAMED_ENTRIES ? Digest.of(all) : Identity.ENTRIES + all;
+            return entries.toList();
         }
+    }
+
+    private static boolean counts(Path entry, Aspect listing) {
+        boolean isOwn = entry.endsWith(UsedFiles.DERIVED)
+                || entry.endsWith(Project.PROGRAMS)
+                || listing.names().contains(String.valueOf(entry.getFileName()));
+        return !isOwn && (listing.kind() == Aspect.Kind.ENTRIES || isModule(entry));
     }
 
     private static boolean isModule(Path entry) {

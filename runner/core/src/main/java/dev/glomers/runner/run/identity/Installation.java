@@ -45,11 +45,9 @@ final class Installation {
         return String.join("\0", facts);
     }
 
-    /** What only tests of processes depend on: the tracer, which a clone builds only for them, and the index of shared libraries. */
+    /** What only tests of processes depend on: the tracer, which a clone builds only for them. */
     static String describeForProcesses() {
         return IfReadable.get(() -> ContentDigest.of(TracerProgram.ours().file()))
-                        .orElse("none")
-                + IfReadable.get(() -> ContentDigest.of(Path.of("/etc/ld.so.cache")))
-                        .orElse("none");
+                .orElse("none");
     }
 }
