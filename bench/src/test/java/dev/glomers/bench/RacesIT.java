@@ -123,6 +123,21 @@ class RacesIT {
         assertTrue(replayed.text("spacetime.svg").contains("ms in from_counter"));
     }
 
+    @Test
+    void aTestInWhichAThreadSpinsForAPreemptedOneStillReproduces() throws Exception {
+        build("cc", "-O2", "-pthread", "-o", "spin", Path.of("src/test/resources/nodes/spinning_ids.c").toAbsolutePath().toString());
+        String line = IDS.replace("--time-limit 4", "--time-limit 2") + " --preempt --seed 1 --bin " + built.resolve("spin");
+
+        BenchRun first = BenchRun.of(directory, line);
+        String history = first.text("history.edn");
+        BenchRun second = BenchRun.of(directory, line);
+
+        assertEquals(Bench.VALID, first.exitCode(), first::toString);
+        assertTrue(first.console().contains(" preemptions"), first::toString);
+        assertFalse(first.console().contains("kept computing"), first::toString);
+        assertEquals(history, second.text("history.edn"));
+    }
+
     private static String javaNode(String arguments) throws IOException, InterruptedException {
         Path bin = Path.of(System.getProperty("java.home"), "bin");
         if (!Files.exists(built.resolve("Ids.class"))) {

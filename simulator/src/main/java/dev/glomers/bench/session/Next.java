@@ -1,5 +1,7 @@
 package dev.glomers.bench.session;
 
+import java.util.ArrayList;
+import java.util.List;
 import dev.glomers.bench.result.TestResult;
 import java.util.Optional;
 
@@ -11,10 +13,22 @@ sealed interface Next {
      * Has all that can differ between the attempts at a test.
      *
      * @param endless why an earlier attempt did not end in virtual time
+     * @param spared the locations at which a preemption has made another thread spin
      */
-    record Attempt(boolean hasLeftVirtualTime, Isolation isolation, Optional<EndlessNodes> endless) implements Next {
+    record Attempt(boolean hasLeftVirtualTime, Isolation isolation, Optional<EndlessNodes> endless, List<String> spared)
+            implements Next {
+        Attempt(boolean hasLeftVirtualTime, Isolation isolation, Optional<EndlessNodes> endless) {
+            this(hasLeftVirtualTime, isolation, endless, List.of());
+        }
+
         Attempt with(Isolation other) {
-            return new Attempt(hasLeftVirtualTime, other, endless);
+            return new Attempt(hasLeftVirtualTime, other, endless, spared);
+        }
+
+        Attempt sparing(String location) {
+            List<String> more = new ArrayList<>(spared);
+            more.add(location);
+            return new Attempt(hasLeftVirtualTime, isolation, endless, more);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.glomers.bench.session;
 
+import dev.glomers.bench.process.races.SpinningThread;
 import dev.glomers.bench.check.MemoryErrors;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
@@ -113,6 +114,7 @@ public final class Session {
         this.startNanos = loop.nowNanos();
         this.warnings = new NodeWarnings(recorder, this::elapsedNanos);
         this.schedule = new Schedule(plan, loop, scenario, setup.deliveries, setup.driver);
+        schedule.preemptions().spare(attempt.spared());
         this.workload = plan.workload().create(plan.forWorkload(new Seed(plan.seed()).fork("workload")));
         this.isolation = plan.hasServers() ? setup.isolation.ofServers() : setup.isolation;
         this.nodes = new NodeFactory(plan, loop, schedule, isolation.access());
@@ -202,6 +204,8 @@ public final class Session {
         } catch (ArchiveWanted e) {
             new JvmArchives(plan, isolation.access()).noteWanted();
             return Optional.of(attempt);
+        } catch (SpinningThread e) {
+            return Optional.of(attempt.sparing(e.location()));
         } catch (EndlessNodes endless) {
             return Optional.of(onRealClock(endless));
         }
@@ -290,7 +294,7 @@ public final class Session {
         boolean isMeasured;
         try {
             isMeasured = runWorkload(run, hangs);
-        } catch (NetworkNeeded | ArchiveWanted e) {
+        } catch (NetworkNeeded | ArchiveWanted | SpinningThread e) {
             // Another attempt follows, so it does not matter how the nodes end.
             run.cluster().stop();
             throw e;

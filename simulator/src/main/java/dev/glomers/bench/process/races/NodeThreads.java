@@ -15,6 +15,7 @@ public final class NodeThreads {
     private final Path program;
     private final EventLoop loop;
     private final Consumer<Site> onSite;
+    private final Consumer<Preemption> onSpin;
 
     /** The index is the id by which the tracer refers to a preemption. */
     private final List<Attempt> attempts = new ArrayList<>();
@@ -55,11 +56,12 @@ public final class NodeThreads {
         }
     }
 
-    NodeThreads(String id, Path program, EventLoop loop, Consumer<Site> onSite) {
+    NodeThreads(String id, Path program, EventLoop loop, Consumer<Site> onSite, Consumer<Preemption> onSpin) {
         this.loop = loop;
         this.id = id;
         this.program = program;
         this.onSite = onSite;
+        this.onSpin = onSpin;
     }
 
     /**
@@ -161,6 +163,18 @@ public final class NodeThreads {
         } else if (report instanceof ThreadReport.Overtaken overtaken) {
             attempts.get(overtaken.id()).overtaker = overtaken.thread();
         }
+    }
+
+    /**
+     * Call this when a thread has spun beside the one that was held last.
+     *
+     * @throws SpinningThread if the test can start again without that preemption
+     */
+    public void noteSpin() {
+        attempts.stream()
+                .filter(attempt -> attempt.thread > 0)
+                .reduce((earlier, later) -> later)
+                .ifPresent(latest -> onSpin.accept(latest.preemption));
     }
 
     /** The preemptions that have happened, with times since {@code originNanos}. */

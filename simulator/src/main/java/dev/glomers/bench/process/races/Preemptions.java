@@ -35,10 +35,15 @@ public final class Preemptions {
     /** A request must not time out, even if it is held at several nodes. */
     private static final double MAX_MEAN_MILLIS = 40;
 
+    /** Each location that is spared has cost an attempt at the test. */
+    private static final int MAX_SPARED = 6;
+
     private final EventLoop loop;
     private final Map<String, NodeThreads> nodes = new LinkedHashMap<>();
     private final Map<String, Group> groups = new LinkedHashMap<>();
     private long originNanos;
+    private List<String> spared = List.of();
+    private boolean mayStartAgain;
 
     /** Nodes that run the same program, so that one survey serves all of them. */
     private record Group(List<NodeThreads> nodes, Sites sites) {}
@@ -50,10 +55,23 @@ public final class Preemptions {
     /** Adds a node that runs under the tracer. */
     public NodeThreads add(String id, String role, Path program) {
         Group group = groups.computeIfAbsent(role, name -> new Group(new ArrayList<>(), new Sites()));
-        NodeThreads threads = new NodeThreads(id, program, loop, group.sites()::add);
+        NodeThreads threads = new NodeThreads(id, program, loop, group.sites()::add, this::onSpin);
         group.nodes().add(threads);
         nodes.put(id, threads);
         return threads;
+    }
+
+    /** Keeps random preemptions away from these locations, at which earlier attempts have met a {@link SpinningThread}. */
+    public void spare(List<String> locations) {
+        spared = List.copyOf(locations);
+    }
+
+    private void onSpin(Preemption cause) {
+        if (mayStartAgain) {
+            // The nodes have to stop without a further exception.
+            mayStartAgain = false;
+            throw new SpinningThread(cause.location());
+        }
     }
 
     /** Makes this moment the time 0 of the history. */
@@ -63,6 +81,7 @@ public final class Preemptions {
 
     /** Preempts threads at random from now on, as long as clients begin ops. */
     public void drawUntil(long endNanos, Seed seed, double requestsPerSecondAndNode) {
+        mayStartAgain = spared.size() < MAX_SPARED;
         double meanMillis = Math.max(
                 MIN_MEAN_MILLIS, Math.min(MAX_MEAN_MILLIS, REQUESTS_PER_HOLD * 1000 / requestsPerSecondAndNode));
         groups.forEach((role, group) -> {
@@ -149,7 +168,10 @@ public final class Preemptions {
                         .draw(random, Math.round(drawMillis()), loop.nowNanos())
                         .ifPresent(preemption -> node.arm(preemption, false));
             } else if (!sites.isEmpty()) {
-                node.arm(sites.draw(random, Math.round(drawMillis())), false);
+                Preemption drawn = sites.draw(random, Math.round(drawMillis()));
+                if (!spared.contains(drawn.location())) {
+                    node.arm(drawn, false);
+                }
             } else if (node.hasThreads()
                     && !node.isLifeSurveyed()
                     && loop.nowNanos() - originNanos >= FIRST_SITES_NANOS) {

@@ -97,6 +97,9 @@ final class TracedNodeEvents {
     private void noteNondeterminism(TracerEvent.Nondeterminism reason) {
         Optional<TracerEvent.Cause> known = cause;
         cause = Optional.empty();
+        if (reason == TracerEvent.Nondeterminism.SPUN_FOR_HELD_THREAD) {
+            program.observers().threads().noteSpin();
+        }
         program.monitoring().noteChance();
         String where = known.map(this::describe).orElse("");
         switch (reason) {
