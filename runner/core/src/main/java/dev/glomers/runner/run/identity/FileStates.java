@@ -85,7 +85,10 @@ final class FileStates {
         List<Path> recent = IfReadable.get(() -> entriesOf(listing.subject())).orElse(List.of()).stream()
                 .filter(entry -> isNewer(entry, start))
                 .toList();
-        return recent.isEmpty() || recent.stream().anyMatch(entry -> counts(entry, listing));
+        // A package changes when Python stores its bytecode.
+        return recent.isEmpty()
+                || recent.stream()
+                        .anyMatch(entry -> counts(entry, listing) && !isNewer(entry.resolve(UsedFiles.DERIVED), start));
     }
 
     /** A node in a container, or with its own temporary directories, also finds files that this machine never had. */
