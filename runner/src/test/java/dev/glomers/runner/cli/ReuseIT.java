@@ -1,5 +1,7 @@
 package dev.glomers.runner.cli;
 
+import java.time.Instant;
+import java.util.Optional;
 import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -23,6 +25,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
@@ -33,11 +38,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A run takes from the archive what it would have found itself, and nothing else. */
 final class ReuseIT {
     private static final long SEED = 1;
+    private static final String TWO_TESTS = "--repeats=2";
 
     /** These columns depend on the wall clock, or name a run. */
     private static final Set<String> INCIDENTAL =
@@ -45,11 +52,14 @@ final class ReuseIT {
 
     /** It echoes correctly unless one of its inputs says "wrong". */
     private static final String NODE = """
-            import colorsys, json, os, sys
-            import settings
+            import colorsys, json, os, pathlib, sys
+            import package, settings
             here = os.path.dirname(os.path.abspath(__file__))
             marks = [settings.MARK, getattr(colorsys, "MARK", ""), os.environ["MARK"], os.environ["BY_INTERPRETER"], sys.argv[-1]]
             marks += [open(here + "/data/" + name).read() for name in ("file", "link")]
+            marks += [file.read_text() for file in pathlib.Path(here, "package").glob("*.json")]
+            marks += [open("mark").read()]
+            marks += ["wrong" if os.path.getmtime(here + "/data/stamp") > 1.6e9 else ""]
             for line in sys.stdin:
                 message = json.loads(line)
                 asked = message["body"]
@@ -59,10 +69,23 @@ final class ReuseIT {
                 print(json.dumps({"src": message["dest"], "dest": message["src"], "body": body}), flush=True)
             """;
 
+    /** It starts in the link {@code current}, and takes marks from the newer variant and from the files beside it. */
+    private static final String INTERPRETER = """
+            #!/bin/sh
+            start=$PWD
+            cd "${0%/*}" || exit
+            export BY_INTERPRETER=right
+            [ variants/debug -nt variants/release ] && . variants/debug || . variants/release
+            for file in *.env; do [ "$file" = '*.env' ] || . "./$file"; done
+            cd entered && read -r mark <mark
+            [ "$mark" = wrong ] && BY_INTERPRETER=wrong
+            cd "$start" && exec /usr/bin/python3 -B "$@"
+            """;
+
     private static final String EXPERIMENT = """
             question: Does it echo?
             workload: echo
-            node: {command: [./interpreter, ./node.py, right], env: {MARK: right}}
+            node: {command: [@/interpreter, @/node.py, right], cwd: current, env: {MARK: right}}
             options: {node-count: 1, time-limit: 1, rate: 10}
             expectations: {ops: "< 30"}
             race-tests: false
@@ -78,9 +101,17 @@ final class ReuseIT {
             Files.setLastModifiedTime(file, time);
         }),
         SHADOWING_MODULE(project -> project.write("colorsys.py", "MARK = 'wrong'\n")),
-        TARGET_OF_LINK(project -> link(project, "wrong")),
+        TARGET_OF_LINK(project -> link(project, "data/link", "wrong")),
+        LINK_TO_WORKING_DIRECTORY(project -> link(project, "current", "v2")),
+        LINK_THAT_IS_ENTERED(project -> link(project, "entered", "v2")),
+        LINK_BEHIND_A_LINK(project -> link(project, "stable", "v2")),
+        NEW_FILE_IN_PACKAGE(project -> project.write("package/local.json", "wrong")),
+        NEW_FILE_BESIDE_WRAPPER(project -> project.write("local.env", "BY_INTERPRETER=wrong\n")),
+        NEWER_VARIANT(project -> setYear(project, "variants/debug", 2022)),
+        OLDER_VARIANT(project -> setYear(project, "variants/release", 2018)),
+        TIME_OF_FILE(project -> setYear(project, "data/stamp", 2022)),
         DATA_FILE(project -> project.write("data/file", "wrong")),
-        INTERPRETER(project -> project.replace("interpreter", "right", "wrong")),
+        INTERPRETER(project -> project.replace("interpreter", "=right", "=wrong")),
         VARIABLE(project -> project.replace("echo.yaml", "MARK: right", "MARK: wrong")),
         ARGUMENT(project -> project.replace("echo.yaml", "py, right", "py, wrong")),
         OPTION(project -> project.replace("echo.yaml", "rate: 10", "rate: 100")),
@@ -116,27 +147,51 @@ final class ReuseIT {
         needs(Need.VIRTUAL_TIME);
         project = TestProject.in(folder.resolve("project"));
         archive = folder.resolve("results");
-        Files.createDirectory(project.directory().resolve("data"));
+        for (String directory : List.of("data", "package", "variants", "v1", "v2")) {
+            Files.createDirectory(project.directory().resolve(directory));
+        }
         restore();
     }
 
     /** Writes each file of the sound node again. */
     private void restore() throws IOException {
         project.write("node.py", NODE);
-        project.write("echo.yaml", EXPERIMENT);
-        project.write("interpreter", "#!/bin/sh\nBY_INTERPRETER=right exec python3 -B \"$@\"\n");
+        project.write("echo.yaml", experiment());
+        project.write("interpreter", INTERPRETER);
         project.write("settings.py", "MARK = 'right'\n");
-        project.write("data/file", "right");
-        project.write("data/right", "right");
+        project.write("package/__init__.py", "");
+        project.write("variants/debug", "BY_INTERPRETER=wrong\n");
+        project.write("variants/release", "");
+        for (String name : List.of("data/file", "data/right", "data/stamp", "v1/mark")) {
+            project.write(name, "right");
+        }
         project.write("data/wrong", "wrong");
-        link(project, "right");
-        Files.deleteIfExists(project.directory().resolve("colorsys.py"));
+        project.write("v2/mark", "wrong");
+        setYear(project, "data/stamp", 2019);
+        setYear(project, "variants/debug", 2019);
+        setYear(project, "variants/release", 2020);
+        link(project, "data/link", "right");
+        link(project, "stable", "v1");
+        link(project, "current", "stable");
+        link(project, "entered", "v1");
+        for (String name : List.of("colorsys.py", "package/local.json", "local.env")) {
+            Files.deleteIfExists(project.directory().resolve(name));
+        }
     }
 
-    private static void link(TestProject project, String target) throws IOException {
-        Path link = project.directory().resolve("data/link");
+    private String experiment() {
+        return EXPERIMENT.replace("@", project.directory().toString());
+    }
+
+    private static void link(TestProject project, String name, String target) throws IOException {
+        Path link = project.directory().resolve(name);
         Files.deleteIfExists(link);
         Files.createSymbolicLink(link, Path.of(target));
+    }
+
+    private static void setYear(TestProject project, String name, int year) throws IOException {
+        Files.setLastModifiedTime(
+                project.directory().resolve(name), FileTime.from(Instant.parse(year + "-01-01T00:00:00Z")));
     }
 
     private List<String> line(String... flags) {
@@ -201,6 +256,102 @@ final class ReuseIT {
             restore();
             assertEquals(sound.result(), run().result(), where);
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Change.class)
+    void afterAnyChangeResumingAndMergingEqualAFreshRunOrAreRefused(Change change) throws IOException {
+        Path firstShard = shard("1/2");
+        Path missingResult = interruptRun();
+        change.edit.applyTo(project);
+
+        Optional<Ended> resumed = unlessRefused(line(TWO_TESTS, "--resume"));
+        Optional<Ended> merged = merge(firstShard, shard("2/2"));
+
+        if (resumed.isEmpty()) {
+            assertFalse(Files.exists(missingResult));
+        }
+        if (resumed.isPresent() || merged.isPresent()) {
+            Ended fresh = run(TWO_TESTS, "--fresh");
+            resumed.ifPresent(it -> assertEquals(fresh.result(), it.result(), it.screen()));
+            merged.ifPresent(it -> assertEquals(fresh.rows(), it.rows(), it.screen()));
+        }
+    }
+
+    @Test
+    void afterEachFileWasWrittenAgainResumingAndMergingEqualAFreshRun() throws IOException {
+        Path firstShard = shard("1/2");
+        interruptRun();
+        restore();
+
+        Ended resumed = unlessRefused(line(TWO_TESTS, "--resume")).orElseThrow();
+        Ended merged = merge(firstShard, shard("2/2")).orElseThrow();
+
+        Ended fresh = run(TWO_TESTS, "--fresh");
+        assertEquals(fresh.result(), resumed.result());
+        assertEquals(fresh.result(), merged.result());
+    }
+
+    /** Makes a run whose second test has no result, and returns the file of that result. */
+    private Path interruptRun() throws IOException {
+        run(TWO_TESTS);
+        Path second =
+                Archive.cellFolder(newest(), Archive.read(newest()).cells().get(1).id());
+        Files.delete(second.resolve("cell.json"));
+        return second.resolve("cell.json");
+    }
+
+    private Path shard(String part) throws IOException {
+        Path shards = folder.resolve("shard-" + part.charAt(0));
+        List<String> line = new ArrayList<>(line(TWO_TESTS, "--shard=" + part));
+        line.replaceAll(word -> word.startsWith("--results=") ? "--results=" + shards : word);
+        Printed printed = Printed.asTyped(line);
+        assertTrue(printed.exitCode() <= 1, printed::toString);
+        return Archive.open(shards).runs().get(0);
+    }
+
+    private Optional<Ended> merge(Path first, Path second) throws IOException {
+        archive = folder.resolve("merged");
+        return unlessRefused(List.of("merge", first.toString(), second.toString(), "--results=" + archive));
+    }
+
+    private Optional<Ended> unlessRefused(List<String> line) throws IOException {
+        Printed printed = Printed.asTyped(line);
+        return printed.exitCode() == 2
+                ? Optional.empty()
+                : Optional.of(ended(printed.exitCode(), printed.out() + printed.err()));
+    }
+
+    @Test
+    void shardsFromTwoCopiesAreMergedAlthoughTheirFilesHaveOtherTimes() throws IOException {
+        project.replace("echo.yaml", "\\[.*right\\], cwd: current", "[./interpreter, ./node.py, right]");
+        project.write("mark", "right");
+        Path firstShard = shard("1/2");
+        project = new TestProject(Files.move(project.directory(), folder.resolve("other")));
+        setYear(project, "data/stamp", 2018);
+
+        assertTrue(merge(firstShard, shard("2/2")).isPresent());
+    }
+
+    @Test
+    void aNewFileBesideAScriptCountsOnlyIfPythonCouldImportIt() throws IOException {
+        project.write("interpreter", "#!/bin/sh\nBY_INTERPRETER=right PYTHONDONTWRITEBYTECODE= exec /usr/bin/python3 \"$@\"\n");
+        run();
+        assertTrue(Files.exists(project.directory().resolve("__pycache__")));
+        project.write("slurm-1.out", "");
+
+        assertReused(true, run());
+    }
+
+    @Test
+    void aResultOfOutdatedBytecodeHoldsOnlyWhileThatIsThere() throws IOException {
+        project.replace("interpreter", "exec /usr/bin/python3 -B", "PYTHONDONTWRITEBYTECODE= exec /usr/bin/python3");
+        run();
+        Change.SAME_SIZE_AND_TIME.edit.applyTo(project);
+        assertEquals(0, run().exitCode(), "Python still runs the old bytecode");
+        FileUtils.deleteDirectory(project.directory().resolve("__pycache__").toFile());
+
+        assertEquals(1, run().exitCode());
     }
 
     @Test
@@ -293,17 +444,70 @@ final class ReuseIT {
         assertReused(false, run(flag));
     }
 
-    @Test
-    void aNodeThatLeavesAFileAlwaysRuns() throws IOException {
-        project.write("settings.py", "MARK = 'right'\nopen(__file__ + '.count', 'a').write('x')\n");
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "open(here + '/node.log', 'a').write('x')",
+                "open(here + '/node.log', 'w+').write('x')",
+                "os.makedirs(here + '/logs', exist_ok=True); logging.basicConfig(filename=here + '/logs/n0')"
+            })
+    void aNodeThatLogsToAFileIsReusedResumedAndMerged(String statement) throws IOException {
+        startNodeWith(statement);
         run();
+
+        assertReused(true, run());
+        interruptRun();
+        assertTrue(unlessRefused(line(TWO_TESTS, "--resume")).isPresent());
+        assertTrue(merge(shard("1/2"), shard("2/2")).isPresent());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "open(here + '/count', 'a').write('x'); open(here + '/count').read()",
+                "open(here + '/count', 'a').write('x'); os.path.getsize(here + '/count')",
+                "open(here + '/count', 'a+').write('x')",
+                "os.mkdir(here + '/once')",
+                "os.remove(here + '/data/wrong')",
+                "os.rename(here + '/data/wrong', here + '/data/taken')"
+            })
+    void aNodeThatCanSeeWhatItHasLeftRunsAgain(String statement) throws IOException {
+        startNodeWith(statement);
+        assertEquals(0, run().exitCode());
 
         assertReused(false, run());
     }
 
+    private void startNodeWith(String statement) throws IOException {
+        project.write(
+                "settings.py",
+                "import logging, os\nMARK = 'right'\nhere = os.path.dirname(__file__)\n" + statement + "\n");
+    }
+
+    @Test
+    void aRunIsNotResumedAfterTheJarOfItsCheckerHasChanged() throws IOException {
+        // The jar may be empty, since its class loader also finds the classes of the tests.
+        Path jar = project.directory().resolve("fine.jar");
+        new JarOutputStream(Files.newOutputStream(jar), new Manifest()).close();
+        String workload = "workload: {requests: {echo: {send: {type: echo}}}, check: 'fine.jar:%s'}";
+        project.replace(
+                "echo.yaml",
+                "workload: echo",
+                Matcher.quoteReplacement(workload.formatted(StoredFailuresIT.Fine.class.getName())));
+        interruptRun();
+        try (FileSystem entries = FileSystems.newFileSystem(jar)) {
+            Files.writeString(entries.getPath("patch.txt"), "");
+        }
+
+        Printed printed = Printed.asTyped(line(TWO_TESTS, "--resume"));
+
+        assertEquals(2, printed.exitCode(), printed::toString);
+        assertTrue(printed.err().contains("fine.jar has changed"), printed::toString);
+    }
+
     @Test
     void equalTestsOfARunTakePlaceOnceAndEachHasItsOwnLimits() throws IOException {
-        project.write("echo.yaml", EXPERIMENT + "cases: [{name: easy}, {name: hard, expectations: {ops: '< 2'}}]\n");
+        project.write("echo.yaml", experiment() + "cases: [{name: easy}, {name: hard, expectations: {ops: '< 2'}}]\n");
 
         Ended once = run();
 
