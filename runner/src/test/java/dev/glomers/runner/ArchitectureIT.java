@@ -195,7 +195,7 @@ final class ArchitectureIT {
             "HuntRecord",
             "RunTable",
             // What older runs lack, or call otherwise.
-            "RunIdentity",
+            "TestList",
             "RunComparison",
             "ReportCommand",
             "CleanCommand",

@@ -1,6 +1,5 @@
 package dev.glomers.runner.experiment;
 
-import dev.glomers.bench.support.WorkingDirectory;
 import dev.glomers.runner.experiment.NodeSetup.NodeBuild;
 import dev.glomers.runner.programs.jvm.JavaCommand;
 import java.nio.file.Files;
@@ -27,7 +26,7 @@ public record NodeInGit(Cell cell, NodeSpec.Command command, NodeSetup setup, St
             NodeSetup setup = command.workplace().get();
             return of(cell, withPathsFrom(setup.folder(), command), setup, build);
         }
-        Path here = WorkingDirectory.get();
+        Path here = Path.of("").toAbsolutePath();
         Optional<JavaCommand> java = JavaCommand.of(command.executable(), command.arguments());
         // Its jars and classes need not have been built in the working tree.
         if (java.isPresent()

@@ -2,7 +2,6 @@ package dev.glomers.runner.run;
 
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.support.PrivatePaths;
-import dev.glomers.bench.support.WorkingDirectory;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.archive.RunInputs;
 import dev.glomers.runner.engine.Engine;
@@ -133,7 +132,7 @@ public record InputFiles(Path bundled, Optional<Path> checkoutJar, boolean isInC
     private Optional<Path> directoryOf(List<Path> paths) {
         // docs/experiments.md mounts a single file of the project as /mine.yaml.
         Stream<Path> ofContainer = isInContainer ? Stream.of(Path.of("/")) : Stream.empty();
-        Stream<Path> own = Stream.concat(Stream.of(WorkingDirectory.get()), paths.stream())
+        Stream<Path> own = Stream.concat(Stream.of(Path.of("").toAbsolutePath()), paths.stream())
                 .filter(root -> Files.isDirectory(root) && isProject(root, paths));
         return Stream.concat(own, ofContainer).filter(any -> !paths.isEmpty()).findFirst();
     }

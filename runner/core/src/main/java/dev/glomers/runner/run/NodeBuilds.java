@@ -4,7 +4,6 @@ import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.process.program.ProgramFile;
 import dev.glomers.bench.support.NodeHost;
-import dev.glomers.bench.support.WorkingDirectory;
 import dev.glomers.runner.archive.ArchiveException;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellStatus;
@@ -72,6 +71,7 @@ public final class NodeBuilds implements AutoCloseable {
     /** The directories whose builds have begun anew, which {@code --fresh} asks for once. */
     private final Set<Path> builtAnew = new TreeSet<>();
 
+    private Path here = Path.of("").toAbsolutePath();
     private KnownResults known = KnownResults.NONE;
     private @Nullable Path scratch;
 
@@ -95,6 +95,11 @@ public final class NodeBuilds implements AutoCloseable {
     /** Spares unchanged programs their probes from now on. If these results give no answers, builds begin anew too. */
     public void reuse(KnownResults results) {
         known = results;
+    }
+
+    /** Lets another directory stand for the current one, such as that in which a stored run was started. */
+    public void workIn(Path absolute) {
+        here = absolute;
     }
 
     /** For the probes of programs in the working tree. */
@@ -133,7 +138,7 @@ public final class NodeBuilds implements AutoCloseable {
     private BuildSteps stepsHere(String script, SortedMap<String, String> environment) {
         return steps(
                 new NodeSetup(
-                        NodeSetup.UNNAMED, WorkingDirectory.get(), environment, Optional.of(NodeBuild.of(script))),
+                        NodeSetup.UNNAMED, here, environment, Optional.of(NodeBuild.of(script))),
                 isInContainer,
                 "");
     }

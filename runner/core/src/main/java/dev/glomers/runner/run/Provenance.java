@@ -9,7 +9,6 @@ import static java.util.stream.Collectors.joining;
 
 import dev.glomers.bench.input.secret.HiddenValues;
 import dev.glomers.bench.process.image.Image;
-import dev.glomers.bench.support.WorkingDirectory;
 import dev.glomers.bench.support.yaml.YamlReader;
 import dev.glomers.checkers.history.TextFile;
 import dev.glomers.runner.archive.IfReadable;
@@ -62,7 +61,7 @@ public final class Provenance {
                     .flatMap(path -> commit(its))
                     .ifPresent(commit -> addCommit(facts, name, its, commit));
         });
-        facts.put(RunManifest.FOLDER, WorkingDirectory.get().toString());
+        facts.put(RunManifest.FOLDER, Path.of("").toAbsolutePath().toString());
         String jdk = System.getProperty("java.vm.name") + " " + Runtime.version();
         facts.put("runner-jdk", jdk);
         // That of our nodes. An engine that runs them elsewhere replaces this fact.

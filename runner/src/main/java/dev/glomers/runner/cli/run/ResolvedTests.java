@@ -33,7 +33,6 @@ import java.util.Set;
 import dev.glomers.bench.input.StoredSecrets;
 import dev.glomers.runner.programs.files.UnusableNodeException;
 import dev.glomers.runner.support.UserError;
-import dev.glomers.bench.support.WorkingDirectory;
 import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 
@@ -171,7 +170,7 @@ record ResolvedTests(
         if (!Files.isDirectory(directory)) {
             throw new UserError("it was started in " + directory + ", which is not on this machine");
         }
-        WorkingDirectory.set(directory);
+        builds.workIn(directory);
         builds.runHere(origin.script());
         for (Path node : origin.built()) {
             try {

@@ -4,7 +4,6 @@ import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.process.program.ShellSecrets;
 import dev.glomers.bench.support.PrivatePaths;
 import dev.glomers.bench.support.ShellWords;
-import dev.glomers.bench.support.WorkingDirectory;
 import dev.glomers.runner.archive.ProgramFates;
 import dev.glomers.runner.experiment.NodeSetup;
 import dev.glomers.runner.experiment.NodeSpec;
@@ -29,7 +28,7 @@ final class KeptChoice {
             cases:
             """.formatted(ProgramFates.EXPERIMENT);
 
-    private final Path here = WorkingDirectory.get();
+    private final Path here = Path.of("").toAbsolutePath();
     private final String build;
     private final Map<NodeSpec.Command, Set<Challenge>> challenges = new LinkedHashMap<>();
 

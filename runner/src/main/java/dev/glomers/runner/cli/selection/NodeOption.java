@@ -6,7 +6,6 @@ import dev.glomers.bench.cli.common.HelpHeading;
 import dev.glomers.bench.process.tracer.NodeInputs;
 import dev.glomers.bench.support.Enumeration;
 import dev.glomers.bench.support.ShellWords;
-import dev.glomers.bench.support.WorkingDirectory;
 import dev.glomers.bench.support.yaml.Location;
 import dev.glomers.bench.support.yaml.Problem;
 import dev.glomers.runner.archive.CellGroup;
@@ -212,7 +211,7 @@ public final class NodeOption {
             return cell;
         }
         return command.workplace()
-                .filter(setup -> setup.build().isEmpty() && setup.folder().equals(WorkingDirectory.get()))
+                .filter(setup -> setup.build().isEmpty() && setup.folder().equals(Path.of("").toAbsolutePath()))
                 .map(setup -> setup.with(setup.folder(), Optional.of(NodeSetup.NodeBuild.of(build))))
                 .map(setup ->
                         cell.with(new NodeSpec.Command(command.executable(), command.arguments(), Optional.of(setup))))
@@ -297,7 +296,7 @@ public final class NodeOption {
                 programs.forEach(program -> found.kept().add(named.running(program), List.of(Challenges.of(cell))));
             }
         }
-        found.fates().addAll(choice.fates("", nodes.size() == 1 ? choice.directory() : WorkingDirectory.get()));
+        found.fates().addAll(choice.fates("", nodes.size() == 1 ? choice.directory() : Path.of("").toAbsolutePath()));
     }
 
     /** The programs of a directory, or of a project that is built now. Empty for any other node. */
@@ -329,7 +328,7 @@ public final class NodeOption {
     private boolean isBuiltLater(Path path) {
         boolean needsScript = !build.isEmpty() && (Jar.isAt(path) || !Files.exists(path));
         boolean isProject = !Projects.at(path).isEmpty();
-        if (choosesVariables && (isProject || (!build.isEmpty() && path.startsWith(WorkingDirectory.get())))) {
+        if (choosesVariables && (isProject || (!build.isEmpty() && path.startsWith(Path.of("").toAbsolutePath())))) {
             return true;
         }
         return builds == null && (needsScript || isProject);
@@ -339,7 +338,7 @@ public final class NodeOption {
     private NodeSpec.Command runnable(String text, NodeSpec.Command named) {
         Path path = named.executable();
         if (isBuiltLater(path)) {
-            Path here = WorkingDirectory.get();
+            Path here = Path.of("").toAbsolutePath();
             Path own = Files.isDirectory(path)
                     ? path
                     : Projects.at(path).stream().map(Project::root).findFirst().orElse(path.resolveSibling(""));

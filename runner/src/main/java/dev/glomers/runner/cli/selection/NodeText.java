@@ -3,7 +3,6 @@ package dev.glomers.runner.cli.selection;
 import dev.glomers.bench.process.program.ProgramFile;
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.support.ShellWords;
-import dev.glomers.bench.support.WorkingDirectory;
 import dev.glomers.runner.cli.common.Home;
 import dev.glomers.runner.experiment.NodeSetup;
 import dev.glomers.runner.experiment.NodeSpec;
@@ -81,7 +80,7 @@ record NodeText(String text, boolean isBuiltLater) {
 
     Path path(String path) {
         try {
-            return WorkingDirectory.get().resolve(ShellWords.withHome(path)).normalize();
+            return Path.of("").toAbsolutePath().resolve(ShellWords.withHome(path)).normalize();
         } catch (InvalidPathException e) {
             throw error(text, "no path", "the path of an executable", "");
         }

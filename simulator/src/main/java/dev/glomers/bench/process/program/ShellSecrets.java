@@ -1,7 +1,7 @@
 package dev.glomers.bench.process.program;
 
+import java.nio.file.Path;
 import dev.glomers.bench.support.RunScope;
-import dev.glomers.bench.support.WorkingDirectory;
 import dev.glomers.checkers.text.CredentialOptions;
 import dev.glomers.checkers.text.Secret;
 import dev.glomers.checkers.text.Secrets;
@@ -111,7 +111,7 @@ public final class ShellSecrets {
 
     static List<Secret> exported(Map<String, String> environment) {
         // Any path in a report may contain the name of the user, of a job or of a virtual environment.
-        String paths = WorkingDirectory.get() + ":" + environment.get("HOME") + ":" + environment.get("PATH");
+        String paths = Path.of("").toAbsolutePath() + ":" + environment.get("HOME") + ":" + environment.get("PATH");
         List<Secret> secrets = new ArrayList<>();
         new TreeMap<>(environment).forEach((name, value) -> {
             Secret variable = ofVariable(name, value);

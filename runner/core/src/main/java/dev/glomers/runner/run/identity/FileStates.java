@@ -4,7 +4,7 @@ import java.util.Optional;
 import dev.glomers.bench.process.cache.UsedFiles;
 import dev.glomers.bench.process.program.ProgramSources;
 import dev.glomers.bench.support.Digest;
-import dev.glomers.runner.archive.Identity;
+import dev.glomers.runner.archive.TestRecord;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.programs.files.ContentDigest;
 import dev.glomers.runner.programs.project.Project;
@@ -119,7 +119,7 @@ final class FileStates {
 
     private String target(Path path) throws IOException {
         if (!Files.exists(path)) {
-            return Identity.MISSING;
+            return TestRecord.MISSING;
         }
         if (!Files.isRegularFile(path)) {
             return Files.isDirectory(path) ? "directory" : "special file";
@@ -138,7 +138,7 @@ final class FileStates {
 
     private static String listing(Aspect listing) throws IOException {
         if (!Files.isDirectory(listing.subject())) {
-            return Identity.MISSING;
+            return TestRecord.MISSING;
         }
         List<String> names = entriesOf(listing.subject()).stream()
                 .filter(entry -> counts(entry, listing))
@@ -146,7 +146,7 @@ final class FileStates {
                 .sorted()
                 .toList();
         String all = String.join("", names);
-        return names.size() > MAX_NAMED_ENTRIES ? Digest.of(all) : Identity.ENTRIES + all;
+        return names.size() > MAX_NAMED_ENTRIES ? Digest.of(all) : TestRecord.ENTRIES + all;
     }
 
     private static List<Path> entriesOf(Path directory) throws IOException {
