@@ -121,11 +121,6 @@ public interface Engine extends AutoCloseable {
         return true;
     }
 
-    /** Whether nodes inherit variables of this process. */
-    default boolean passesVariables() {
-        return true;
-    }
-
     /** Measures the load that tasks cause outside of this process and its descendants. */
     default LoadMonitor.Helpers helpers() {
         return LoadMonitor.Helpers.NONE;

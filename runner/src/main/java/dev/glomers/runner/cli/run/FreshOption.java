@@ -12,7 +12,7 @@ final class FreshOption {
     @Option(
             names = "--fresh",
             description =
-                    "Run every test, and do not resume an interrupted run. Default: a test whose node, options and seed are"
+                    "Build anew, run every test, and do not resume an interrupted run. Default: a test whose node, options and seed are"
                             + " unchanged gets its result from the archive.")
     private boolean isFresh;
 

@@ -45,11 +45,6 @@ final class FileStates {
         }
     }
 
-    /** No state depends on the machine any more than {@link #of} does. */
-    String onThisMachine(Path path) {
-        return of(path);
-    }
-
     private static String stateOf(Aspect aspect) throws IOException {
         return switch (aspect.kind()) {
             case ENTRIES, PYTHON_MODULES -> listing(aspect);

@@ -84,11 +84,8 @@ public final class PlannedRecords {
         FileNames names = FileNames.of(cell);
         SortedMap<String, String> variables = new TreeMap<>();
         SortedMap<String, String> ofSession = new TreeMap<>();
-        if (engine.passesVariables()) {
-            key.seal(plan.inheritedVariables())
-                    .forEach((name, digest) ->
-                            (InheritedVariables.isOfSession(name) ? ofSession : variables).put(name, digest));
-        }
+        key.seal(plan.inheritedVariables())
+                .forEach((name, digest) -> (InheritedVariables.isOfSession(name) ? ofSession : variables).put(name, digest));
         List<String> launch = List.of(
                 plan.digest(names::relocated),
                 engine.conditions().toString(),

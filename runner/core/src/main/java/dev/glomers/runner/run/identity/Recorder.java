@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.archive.EngineVersion;
-import java.util.function.Function;
 import java.time.Instant;
 import java.nio.file.InvalidPathException;
 import dev.glomers.bench.plan.Launch;
@@ -137,7 +136,7 @@ public final class Recorder {
             String name = names.nameOf(path);
             boolean isOfSystem = SystemFiles.include(path) && !names.isInCheckout(path);
             if (isOfSystem) {
-                ofMachine.put(name, checked(stateOnMachine(path), path, inputs));
+                ofMachine.put(name, checked(state(path), path, inputs));
             }
             if (!isOfSystem || !name.startsWith("/") || isOwn.test(path)) {
                 own.put(name, checked(state(path), path, inputs));
@@ -163,15 +162,15 @@ public final class Recorder {
     /** What keeps an earlier result from being that of this test. Reuse and resuming both ask here. */
     public RecordChanges changesSince(TestRecord recorded) {
         SortedMap<String, String> own = new TreeMap<>(recorded.files());
-        own.replaceAll((name, before) -> stateOf(name, this::state));
+        own.replaceAll((name, before) -> stateOf(name));
         SortedMap<String, String> ofMachine = new TreeMap<>(recorded.machine().files());
-        ofMachine.replaceAll((name, before) -> stateOf(name, this::stateOnMachine));
+        ofMachine.replaceAll((name, before) -> stateOf(name));
         return recorded.changes(planned.withFiles(own, ofMachine, List.of()));
     }
 
-    private String stateOf(String name, Function<Path, String> state) {
+    private String stateOf(String name) {
         try {
-            return state.apply(names.pathOf(name));
+            return state(names.pathOf(name));
         } catch (InvalidPathException e) {
             return "no path";
         }
@@ -179,9 +178,5 @@ public final class Recorder {
 
     private String state(Path path) {
         return key.seal(names.relocated(STATES.current().of(path)));
-    }
-
-    private String stateOnMachine(Path path) {
-        return key.seal(names.relocated(STATES.current().onThisMachine(path)));
     }
 }
