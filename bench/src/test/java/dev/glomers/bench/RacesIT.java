@@ -125,8 +125,17 @@ class RacesIT {
 
     @Test
     void aTestInWhichAThreadSpinsForAPreemptedOneStillReproduces() throws Exception {
-        build("cc", "-O2", "-pthread", "-o", "spin", Path.of("src/test/resources/nodes/spinning_ids.c").toAbsolutePath().toString());
-        String line = IDS.replace("--time-limit 4", "--time-limit 2") + " --preempt --seed 1 --bin " + built.resolve("spin");
+        build(
+                "cc",
+                "-O2",
+                "-pthread",
+                "-o",
+                "spin",
+                Path.of("src/test/resources/nodes/spinning_ids.c")
+                        .toAbsolutePath()
+                        .toString());
+        String line =
+                IDS.replace("--time-limit 4", "--time-limit 2") + " --preempt --seed 1 --bin " + built.resolve("spin");
 
         BenchRun first = BenchRun.of(directory, line);
         String history = first.text("history.edn");

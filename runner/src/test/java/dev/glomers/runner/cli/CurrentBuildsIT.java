@@ -86,8 +86,8 @@ final class CurrentBuildsIT {
         Path builds = project.machine().resolve("builds");
         project.shell("ANSWER=True " + RUN);
 
-        String again = project.shell("cd library && ANSWER=True TERM=other " + RUN.replace("own", "../own")
-                + " --results ../results");
+        String again = project.shell(
+                "cd library && ANSWER=True TERM=other " + RUN.replace("own", "../own") + " --results ../results");
         assertTrue(again.contains(REUSED), again);
         assertEquals(1, Files.readAllLines(builds).size());
 
@@ -152,7 +152,8 @@ final class CurrentBuildsIT {
                 const char *fields = "echo_ok msg_id in_reply_to";
                 int main(void) { return execl(NODE, NODE, NULL); }
                 """);
-        project.shell("git -C library checkout -q HEAD~1 && cc -DNODE=\"\\\"$PWD/node.py\\\"\" -o solution/echo start.c");
+        project.shell(
+                "git -C library checkout -q HEAD~1 && cc -DNODE=\"\\\"$PWD/node.py\\\"\" -o solution/echo start.c");
         project.shell("touch -t 202001010000 solution/echo");
 
         experiment("node: {command: ./solution, build: auto, env: {PATH: /nowhere}}");

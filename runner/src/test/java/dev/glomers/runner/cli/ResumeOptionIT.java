@@ -214,7 +214,9 @@ final class ResumeOptionIT {
         Path first = newest();
         tear(first, "rate=2");
         Path manifest = first.resolve("run.json");
-        Files.writeString(manifest, Files.readString(manifest).replace("\"glomers-jar-sha256\" : \"", "\"glomers-jar-sha256\" : \"0123"));
+        Files.writeString(
+                manifest,
+                Files.readString(manifest).replace("\"glomers-jar-sha256\" : \"", "\"glomers-jar-sha256\" : \"0123"));
 
         Printed said = run("--resume=" + first);
 

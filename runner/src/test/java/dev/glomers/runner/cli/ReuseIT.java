@@ -1,7 +1,5 @@
 package dev.glomers.runner.cli;
 
-import java.time.Instant;
-import java.util.Optional;
 import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -18,11 +16,13 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.jar.JarOutputStream;
@@ -295,8 +295,8 @@ final class ReuseIT {
     /** Makes a run whose second test has no result, and returns the file of that result. */
     private Path interruptRun() throws IOException {
         run(TWO_TESTS);
-        Path second =
-                Archive.cellFolder(newest(), Archive.read(newest()).cells().get(1).id());
+        Path second = Archive.cellFolder(
+                newest(), Archive.read(newest()).cells().get(1).id());
         Files.delete(second.resolve("cell.json"));
         return second.resolve("cell.json");
     }
@@ -335,7 +335,9 @@ final class ReuseIT {
 
     @Test
     void aNewFileBesideAScriptCountsOnlyIfPythonCouldImportIt() throws IOException {
-        project.write("interpreter", "#!/bin/sh\nBY_INTERPRETER=right PYTHONDONTWRITEBYTECODE= exec /usr/bin/python3 \"$@\"\n");
+        project.write(
+                "interpreter",
+                "#!/bin/sh\nBY_INTERPRETER=right PYTHONDONTWRITEBYTECODE= exec /usr/bin/python3 \"$@\"\n");
         run();
         assertTrue(Files.exists(project.directory().resolve("__pycache__")));
         project.write("slurm-1.out", "");

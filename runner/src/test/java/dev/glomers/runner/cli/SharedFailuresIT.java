@@ -93,11 +93,7 @@ final class SharedFailuresIT {
         // The response shows the node's time zone, and the number of its variables.
         String response = hunt.replaceFirst("(?s).*?(500 UTC \\d+:).*", "$1");
         for (String part : List.of(
-                "Reproduced",
-                response,
-                "tools of colleague/own-python",
-                ": DOTNET_NOLOGO, USER.",
-                ": app.py.")) {
+                "Reproduced", response, "tools of colleague/own-python", ": DOTNET_NOLOGO, USER.", ": app.py.")) {
             assertTrue(replay.contains(part), part + " in " + replay);
         }
         assertFalse(replay.contains("PATH"), "the published plan confirms no guess of a value: " + replay);

@@ -1,7 +1,5 @@
 package dev.glomers.runner.cli;
 
-import dev.glomers.runner.experiment.Git;
-import dev.glomers.runner.archive.TestRecord;
 import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -11,7 +9,9 @@ import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.Schemas;
+import dev.glomers.runner.archive.TestRecord;
 import dev.glomers.runner.cli.common.ProcessArguments;
+import dev.glomers.runner.experiment.Git;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -211,7 +211,8 @@ final class TestRecordIT {
         Printed resumed = glomers(2, "run", "--resume", newest().directory().toString(), "--repeats=2");
         assertTrue(resumed.err().contains(gap), resumed::toString);
 
-        Printed merged = glomers(2, "merge", shard(project, "1/2", "--clock=real"), shard(project, "2/2", "--clock=real"));
+        Printed merged =
+                glomers(2, "merge", shard(project, "1/2", "--clock=real"), shard(project, "2/2", "--clock=real"));
         assertTrue(merged.err().contains(gap), merged::toString);
     }
 
@@ -255,7 +256,8 @@ final class TestRecordIT {
 
         assertGrows();
 
-        assertTrue(newest().cells().stream().allMatch(cell -> "7".equals(cell.parameters().get("rate"))));
+        assertTrue(newest().cells().stream()
+                .allMatch(cell -> "7".equals(cell.parameters().get("rate"))));
     }
 
     @Test

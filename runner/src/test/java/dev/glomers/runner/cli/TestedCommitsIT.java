@@ -26,7 +26,8 @@ final class TestedCommitsIT {
 
     private String glomers(String... words) {
         Printed printed = Printed.by(Stream.concat(
-                        Stream.of(words), Stream.of("--results=" + project.machine().resolve("results")))
+                        Stream.of(words),
+                        Stream.of("--results=" + project.machine().resolve("results")))
                 .toList());
         assertEquals(0, printed.exitCode(), printed::toString);
         return printed.out();

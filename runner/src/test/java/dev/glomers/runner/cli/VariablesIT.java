@@ -91,7 +91,8 @@ final class VariablesIT {
             type(1, "ECHO_STYLE=wrong SLURM_JOB_ID=7 \"$G\" " + test);
         }
 
-        List<String> logs = type(0, "find results -name n0.log -exec cat {} +").lines().toList();
+        List<String> logs =
+                type(0, "find results -name n0.log -exec cat {} +").lines().toList();
         assertEquals(2, logs.size(), logs::toString);
         for (String names : logs) {
             assertTrue(names.contains("ECHO_STYLE") && !names.contains("SLURM_JOB_ID"), names);

@@ -128,7 +128,8 @@ final class SecretCombinationsIT {
     private static List<String> records(Path project) throws IOException {
         List<String> records = new ArrayList<>();
         for (Path file : Artifact.filesIn(project)) {
-            if (Stream.of("run.json", "tests.json", "identity.json", "plan.json").anyMatch(file::endsWith)) {
+            if (Stream.of("run.json", "tests.json", "identity.json", "plan.json")
+                    .anyMatch(file::endsWith)) {
                 records.add(
                         Files.readString(project.resolve(file)).replaceAll("\\d{4}-?\\d\\d-?\\d\\dT[\\d:.]+Z", "TIME"));
             }

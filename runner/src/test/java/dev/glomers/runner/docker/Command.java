@@ -1,9 +1,9 @@
 package dev.glomers.runner.docker;
 
-import dev.glomers.bench.process.program.InheritedVariables;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.process.program.InheritedVariables;
 import dev.glomers.runner.cli.Printed;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -32,6 +32,9 @@ final class DockerCombinationsIT {
     @ParameterizedTest(name = "{0}, {1}")
     @CsvSource({"NODE_OF_EXPERIMENT, virtual", "NODE_OF_COMMAND_LINE, real"})
     void noPublishedFileHasASecret(SecretTrial.Subject subject, String clock) throws Exception {
-        SecretTrial.check(subject, List.of("--engine", "maelstrom", "--image", MaelstromImage.underTest(), "--clock", clock), directory);
+        SecretTrial.check(
+                subject,
+                List.of("--engine", "maelstrom", "--image", MaelstromImage.underTest(), "--clock", clock),
+                directory);
     }
 }

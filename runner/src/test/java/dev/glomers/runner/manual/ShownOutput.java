@@ -23,8 +23,8 @@ final class ShownOutput {
             Pattern.compile(", races between threads|, with [\\d,]+ preemptions of threads");
 
     /** Only a slow machine prints the first kind of line, and the others depend on the order in which the tests begin and end. */
-    private static final Pattern PROGRESS =
-            Pattern.compile("(?m)^(Progress: |\\S+ runs again: |  \\S+: (valid so far;|(valid|invalid|unknown|crashed) in \\d)).*\n");
+    private static final Pattern PROGRESS = Pattern.compile(
+            "(?m)^(Progress: |\\S+ runs again: |  \\S+: (valid so far;|(valid|invalid|unknown|crashed) in \\d)).*\n");
 
     /** The times of a shrunk scenario's events, and the number of trials that led to them. */
     private static final Pattern SHRUNK_TIMING =

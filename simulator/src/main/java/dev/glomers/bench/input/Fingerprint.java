@@ -1,7 +1,5 @@
 package dev.glomers.bench.input;
 
-import java.util.HexFormat;
-import dev.glomers.bench.support.PrivateChecksums;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.glomers.bench.input.secret.Checksum;
@@ -11,9 +9,11 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.image.Container;
 import dev.glomers.bench.process.image.Image;
 import dev.glomers.bench.process.program.InheritedVariables;
+import dev.glomers.bench.support.PrivateChecksums;
 import dev.glomers.bench.support.RunScope;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

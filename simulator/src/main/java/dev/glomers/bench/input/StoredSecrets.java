@@ -258,7 +258,8 @@ public final class StoredSecrets {
         String text = HiddenValues.reveal(rawCopy.orElse(archived), textOf(experiment));
         String checksum = HiddenValues.checksumLine(
                 archived, HiddenValues.parse(text).stream().toList());
-        if (Checksum.storedForms(checksum).stream().noneMatch(archived::contains) && !PrivateChecksums.areLeftOutOf(archived)) {
+        if (Checksum.storedForms(checksum).stream().noneMatch(archived::contains)
+                && !PrivateChecksums.areLeftOutOf(archived)) {
             throw new InvalidTestException("one of the values that its archive hides has changed in " + experiment
                     + ": " + String.join(", ", HiddenValues.pathsIn(rawCopy.orElse(archived))));
         }

@@ -220,8 +220,8 @@ final class StoredServices {
     /** A published plan has only the checksum of what results show. */
     private static boolean mayBeUnchanged(String stored, String current) {
         return Checksum.storedForms(current).stream()
-                .anyMatch(form ->
-                        ofWholeText(stored).equals(ofWholeText(form)) || stored.equals(PrivateChecksums.published(form)));
+                .anyMatch(form -> ofWholeText(stored).equals(ofWholeText(form))
+                        || stored.equals(PrivateChecksums.published(form)));
     }
 
     /** Which values are hidden depends on the secrets that are known, so an unchanged key can gain or lose its private part. */

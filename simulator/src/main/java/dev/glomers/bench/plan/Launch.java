@@ -1,6 +1,5 @@
 package dev.glomers.bench.plan;
 
-import java.util.stream.Stream;
 import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 
@@ -17,6 +16,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** How the nodes of a {@link Role} are started. */
 public sealed interface Launch {

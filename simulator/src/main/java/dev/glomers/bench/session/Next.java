@@ -1,8 +1,8 @@
 package dev.glomers.bench.session;
 
+import dev.glomers.bench.result.TestResult;
 import java.util.ArrayList;
 import java.util.List;
-import dev.glomers.bench.result.TestResult;
 import java.util.Optional;
 
 /** What follows an attempt at a test: its result, or another attempt from the beginning. */

@@ -1,6 +1,5 @@
 package dev.glomers.bench.session;
 
-import dev.glomers.bench.process.races.SpinningThread;
 import dev.glomers.bench.check.MemoryErrors;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.plan.TestPlan.Clock;
@@ -8,6 +7,7 @@ import dev.glomers.bench.process.RealTimeEventLoop;
 import dev.glomers.bench.process.load.LoadMonitor;
 import dev.glomers.bench.process.os.OneCore;
 import dev.glomers.bench.process.races.Preemptions;
+import dev.glomers.bench.process.races.SpinningThread;
 import dev.glomers.bench.process.tracer.JvmStarts.ArchiveWanted;
 import dev.glomers.bench.process.tracer.NetworkNeeded;
 import dev.glomers.bench.process.tracer.TracerProgram;

@@ -9,7 +9,6 @@ import dev.glomers.bench.simulation.Simulation;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
-import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.program.ProgramArgumentException;
 import dev.glomers.protocol.Programs;

@@ -1,12 +1,12 @@
 package dev.glomers.runner.archive;
 
-import java.util.stream.Collectors;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * The relatives of a commit that its repository knew when it was tested. A history needs them to order runs without that

@@ -1,9 +1,9 @@
 package dev.glomers.runner.archive;
 
-import dev.glomers.runner.archive.compat.FormerRecords;
 import dev.glomers.bench.support.PrivatePaths;
 import dev.glomers.bench.support.json.JsonTexts;
 import dev.glomers.checkers.text.Secrets;
+import dev.glomers.runner.archive.compat.FormerRecords;
 import dev.glomers.runner.archive.compat.Schema1;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -1,7 +1,7 @@
 package dev.glomers.runner.archive;
 
-import dev.glomers.runner.archive.TestedCommits.Commit;
 import dev.glomers.bench.plan.TestOption;
+import dev.glomers.runner.archive.TestedCommits.Commit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -58,10 +58,15 @@ public final class CellTable {
 
     /** Facts about the run, for tables of many runs. */
     private static final List<Column> OF_THE_RUN = List.of(
-            new Column("git-commit", (run, cell) -> commitOf(run, cell).map(Commit::hash).orElse(null)),
+            new Column(
+                    "git-commit",
+                    (run, cell) -> commitOf(run, cell).map(Commit::hash).orElse(null)),
             new Column(
                     "git-dirty",
-                    (run, cell) -> commitOf(run, cell).flatMap(Commit::isDirty).map(String::valueOf).orElse(null)),
+                    (run, cell) -> commitOf(run, cell)
+                            .flatMap(Commit::isDirty)
+                            .map(String::valueOf)
+                            .orElse(null)),
             new Column("question", (run, cell) -> run.question()));
 
     /** The columns of {@code cells.csv} that are not parameters. */
@@ -142,7 +147,9 @@ public final class CellTable {
                 .put("runId", run.runId())
                 .put("question", run.question())
                 .put("gitCommit", commit.map(Commit::hash).orElse(null))
-                .put("gitDirty", commit.flatMap(Commit::isDirty).map(String::valueOf).orElse(null))
+                .put(
+                        "gitDirty",
+                        commit.flatMap(Commit::isDirty).map(String::valueOf).orElse(null))
                 .toString();
     }
 

@@ -1,7 +1,7 @@
 package dev.glomers.runner.archive;
 
-import java.util.Collections;
 import dev.glomers.bench.support.Digest;
+import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;

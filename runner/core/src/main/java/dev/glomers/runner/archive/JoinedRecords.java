@@ -1,13 +1,13 @@
 package dev.glomers.runner.archive;
 
+import dev.glomers.bench.input.PlanFacts;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.nio.file.Path;
-import dev.glomers.bench.input.PlanFacts;
 import java.util.SortedMap;
 import java.util.TreeMap;
 

@@ -1,12 +1,12 @@
 package dev.glomers.runner.archive;
 
-import dev.glomers.checkers.text.Cut;
 import dev.glomers.bench.support.Digest;
+import dev.glomers.bench.support.PrivateChecksums;
+import dev.glomers.checkers.text.Cut;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import dev.glomers.bench.support.PrivateChecksums;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;

@@ -38,7 +38,10 @@ public record RunRequest(
         StoredFlags flags = new StoredFlags(run.argv());
         Map<TestOption, String> overrides = flags.options();
         // The record of each test has its own script, and a hunt's flags only describe its search.
-        overrides.keySet().removeIf(option -> option == TestOption.NEMESIS_SCRIPT || run.argv().indexOf("run") != 0);
+        overrides
+                .keySet()
+                .removeIf(option ->
+                        option == TestOption.NEMESIS_SCRIPT || run.argv().indexOf("run") != 0);
         Optional<String> commit = RunInputs.in(run.provenance()).flatMap(RunInputs::revision);
         return new RunRequest(
                 experiment(flags.own(), run.experiment()),

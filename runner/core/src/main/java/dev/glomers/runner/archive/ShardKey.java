@@ -1,13 +1,13 @@
 package dev.glomers.runner.archive;
 
 import dev.glomers.bench.support.Digest;
+import dev.glomers.bench.support.PrivateChecksums;
+import dev.glomers.checkers.text.Plural;
+import dev.glomers.runner.support.UserError;
 import java.util.Map;
 import java.util.Objects;
-import dev.glomers.checkers.text.Plural;
-import dev.glomers.bench.support.PrivateChecksums;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import dev.glomers.runner.support.UserError;
 import org.apache.commons.codec.digest.HmacAlgorithms;
 import org.apache.commons.codec.digest.HmacUtils;
 

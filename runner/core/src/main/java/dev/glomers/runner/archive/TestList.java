@@ -1,11 +1,11 @@
 package dev.glomers.runner.archive;
 
-import java.util.Collections;
 import dev.glomers.bench.support.Digest;
 import dev.glomers.runner.archive.compat.FormerRecords;
+import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
-import java.nio.file.Path;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;

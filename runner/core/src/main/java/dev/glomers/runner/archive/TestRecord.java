@@ -1,17 +1,17 @@
 package dev.glomers.runner.archive;
 
-import java.util.Collections;
-import org.apache.commons.codec.digest.DigestUtils;
-import java.util.List;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.util.SortedMap;
-import java.util.stream.Stream;
-import java.util.TreeMap;
 import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * Everything that the result of a test depends on: {@code identity.json}. A result is reused, kept in a resumed run, or merged
@@ -196,7 +196,9 @@ public record TestRecord(
         // This digest also changes with most of the parts above, which say more.
         if (changes.isEmpty()) {
             changes.compare(
-                    "a path, a secret, the timeout or a setting of the engine", machine.launch(), here.machine.launch());
+                    "a path, a secret, the timeout or a setting of the engine",
+                    machine.launch(),
+                    here.machine.launch());
         }
         changes.addGaps(gaps);
         return changes;

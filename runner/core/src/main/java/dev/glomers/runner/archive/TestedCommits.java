@@ -1,12 +1,12 @@
 package dev.glomers.runner.archive;
 
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Reads from a run's provenance which commits it has tested. The fact {@code git-commit} belongs to the experiment's file, which may
@@ -51,7 +51,8 @@ public record TestedCommits(SortedMap<String, String> provenance) {
     }
 
     private Optional<Commit> sharedBy(List<String> names) {
-        List<Optional<Commit>> commits = names.stream().map(this::ofNode).distinct().toList();
+        List<Optional<Commit>> commits =
+                names.stream().map(this::ofNode).distinct().toList();
         return commits.size() == 1 ? commits.get(0) : Optional.empty();
     }
 
@@ -67,16 +68,17 @@ public record TestedCommits(SortedMap<String, String> provenance) {
         if (nodes.contains(entry)) {
             return ofNode(entry);
         }
-        if (nodes.isEmpty() || (command.isEmpty() && !parameters.getOrDefault("program", "").isEmpty())) {
+        if (nodes.isEmpty()
+                || (command.isEmpty() && !parameters.getOrDefault("program", "").isEmpty())) {
             return ofExperiment();
         }
         if (!entry.isEmpty()) {
             return Optional.empty();
         }
-        List<String> words = Stream.of(command.split(" ", -1)).map(TestedCommits::fileName).toList();
-        List<String> named = nodes.stream()
-                .filter(node -> words.contains(fileName(node)))
-                .toList();
+        List<String> words =
+                Stream.of(command.split(" ", -1)).map(TestedCommits::fileName).toList();
+        List<String> named =
+                nodes.stream().filter(node -> words.contains(fileName(node))).toList();
         return sharedBy(named.isEmpty() ? nodes : named);
     }
 
@@ -85,7 +87,8 @@ public record TestedCommits(SortedMap<String, String> provenance) {
     }
 
     private Optional<Commit> ofExperiment() {
-        Optional<Boolean> isDirty = Optional.ofNullable(provenance.get("git-dirty")).map("true"::equals);
+        Optional<Boolean> isDirty =
+                Optional.ofNullable(provenance.get("git-dirty")).map("true"::equals);
         return Optional.ofNullable(provenance.get("git-commit")).map(hash -> new Commit(hash, isDirty));
     }
 }

@@ -1,8 +1,5 @@
 package dev.glomers.runner.engine;
 
-import java.util.stream.Collectors;
-import dev.glomers.bench.process.program.InheritedVariables;
-import java.util.TreeMap;
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Capability;
@@ -17,6 +14,7 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.cache.UsedFiles;
 import dev.glomers.bench.process.load.LoadMonitor;
 import dev.glomers.bench.process.os.DryRun;
+import dev.glomers.bench.process.program.InheritedVariables;
 import dev.glomers.bench.support.store.WarningsFile;
 import dev.glomers.checkers.text.Warning;
 import dev.glomers.runner.support.Unpacker;
@@ -35,7 +33,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;

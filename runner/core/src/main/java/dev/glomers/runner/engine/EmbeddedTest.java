@@ -1,13 +1,13 @@
 package dev.glomers.runner.engine;
 
-import dev.glomers.bench.process.cache.UsedFiles;
-import dev.glomers.bench.input.lookup.WorkloadLoader;
 import dev.glomers.bench.cli.screen.Abort;
 import dev.glomers.bench.cli.screen.ConsoleOutput;
 import dev.glomers.bench.cli.screen.TestScreen;
 import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.input.lookup.WorkloadLoader;
 import dev.glomers.bench.plan.TestPlan.Clock;
 import dev.glomers.bench.process.TestThreads;
+import dev.glomers.bench.process.cache.UsedFiles;
 import dev.glomers.bench.process.tracer.TracerFailure;
 import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.session.output.StoreDetail;

@@ -1,14 +1,14 @@
 package dev.glomers.runner.engine;
 
-import java.util.stream.Collectors;
-import dev.glomers.bench.process.os.ProcessFamily;
-import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.process.os.ProcessFamily;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**

@@ -1,8 +1,7 @@
 package dev.glomers.runner.engine;
 
-import dev.glomers.bench.input.secret.Checksum;
-import dev.glomers.bench.process.program.InheritedVariables;
 import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.input.secret.Checksum;
 import dev.glomers.bench.jepsen.TracerReport;
 import dev.glomers.bench.plan.NetworkMode;
 import dev.glomers.bench.plan.TestOption;
@@ -10,6 +9,7 @@ import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.cache.UsedFiles;
 import dev.glomers.bench.process.os.OrphanedProcesses;
 import dev.glomers.bench.process.os.ProcessFamily;
+import dev.glomers.bench.process.program.InheritedVariables;
 import dev.glomers.bench.process.tracer.RealClockIsolation;
 import java.io.File;
 import java.io.IOException;

@@ -97,8 +97,25 @@ public record Cell(
             List<String> notes,
             UnjudgedLimits unjudged,
             Optional<SharedSeed> sharedSeed) {
-        this(experiment, id, name, workload, node, options, parameters, seed, timeout, expectations, records, origins,
-                tunables, report, notes, unjudged, sharedSeed, Path.of("").toAbsolutePath());
+        this(
+                experiment,
+                id,
+                name,
+                workload,
+                node,
+                options,
+                parameters,
+                seed,
+                timeout,
+                expectations,
+                records,
+                origins,
+                tunables,
+                report,
+                notes,
+                unjudged,
+                sharedSeed,
+                Path.of("").toAbsolutePath());
     }
 
     /**
@@ -116,7 +133,8 @@ public record Cell(
                 .values(values)
                 .seed(testSeed);
         String scenario = options.get(CaseScenario.KEY);
-        PreparedTest test = scenario == null ? draft.describe(directory) : SavedTests.read(Path.of(scenario), directory, draft);
+        PreparedTest test =
+                scenario == null ? draft.describe(directory) : SavedTests.read(Path.of(scenario), directory, draft);
         return test.withPlan(
                 test.plan().toBuilder().origin(Optional.of(origin(test.plan()))).build());
     }

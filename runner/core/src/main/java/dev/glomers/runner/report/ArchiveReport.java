@@ -1,8 +1,5 @@
 package dev.glomers.runner.report;
 
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import dev.glomers.runner.archive.Reuse;
 import static java.util.stream.Collectors.joining;
 
 import dev.glomers.checkers.text.Plural;
@@ -17,6 +14,7 @@ import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.OutputFile;
 import dev.glomers.runner.archive.PackedCells;
+import dev.glomers.runner.archive.Reuse;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunSummary;
 import dev.glomers.runner.archive.RunTable;
@@ -43,6 +41,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** {@code results/index.html}: the newest runs and hunts of all experiments. On a server, also those that still run. */
@@ -170,7 +170,8 @@ public record ArchiveReport(
                 .collect(joining(" and "))
                 .replaceFirst("^one", "One");
         ArchiveReport page = empty(archive, reading == Reading.FOR_SERVER, title);
-        byExperiment.forEach((name, its) -> page.add(name, its, huntsByExperiment.getOrDefault(name, List.of()), reading));
+        byExperiment.forEach(
+                (name, its) -> page.add(name, its, huntsByExperiment.getOrDefault(name, List.of()), reading));
         page.experiments().sort(Comparator.comparingLong(RenderedSection::rank));
         return Assets.render("index.jte", page);
     }
@@ -185,7 +186,8 @@ public record ArchiveReport(
 
     private void add(String name, List<Path> runs, List<Path> hunts, Reading reading) {
         List<String> stamps = RenderedSection.stampsOf(runs);
-        String stamp = RenderedSection.joined(stamps) + RenderedSection.timesOf(Stream.concat(runs.stream().limit(SHOWN), hunts.stream()));
+        String stamp = RenderedSection.joined(stamps)
+                + RenderedSection.timesOf(Stream.concat(runs.stream().limit(SHOWN), hunts.stream()));
         Optional<RenderedSection> kept =
                 reading == Reading.CHANGED ? RenderedSection.keptIn(archive, name) : Optional.empty();
         if (kept.isPresent() && kept.get().stamp().equals(stamp)) {
@@ -195,8 +197,10 @@ public record ArchiveReport(
         }
         // Each section has its own problems.
         ArchiveReport part = empty(archive, isLive, title);
-        List<ListedRun> listed = new ArrayList<>(part.listed(runs.stream().limit(SHOWN).toList()));
-        Optional<RenderedHistory> history = kept.filter(any -> runs.size() > SHOWN && kept.get().problems().isEmpty())
+        List<ListedRun> listed =
+                new ArrayList<>(part.listed(runs.stream().limit(SHOWN).toList()));
+        Optional<RenderedHistory> history = kept.filter(
+                        any -> runs.size() > SHOWN && kept.get().problems().isEmpty())
                 .map(RenderedSection::history)
                 .filter(earlier -> isCurrent(earlier, stamps, listed));
         Predicate<Path> isNeeded =
@@ -230,9 +234,12 @@ public record ArchiveReport(
     }
 
     private static RenderedHistory historyOf(String name, List<ListedRun> runs, List<String> stamps) {
-        List<HistoryChart> charts = History.of(runs).stream().map(HistoryChart::of).toList();
+        List<HistoryChart> charts =
+                History.of(runs).stream().map(HistoryChart::of).toList();
         String html = charts.isEmpty() ? "" : Assets.renderPart("runHistory.jte", new Histories(name, charts));
-        List<ListedRun> complete = runs.stream().filter(run -> run.isComplete() && run.summary().planned() > 1).toList();
+        List<ListedRun> complete = runs.stream()
+                .filter(run -> run.isComplete() && run.summary().planned() > 1)
+                .toList();
         List<String> leading = Stream.concat(newestOfEachHarness(runs).stream(), newestOfEachHarness(complete).stream())
                 .map(run -> String.valueOf(run.directory().getFileName()))
                 .toList();
@@ -260,7 +267,8 @@ public record ArchiveReport(
     }
 
     /** Empty if nothing of the experiment can be read. */
-    private Optional<Section> sectionOf(String name, List<ListedRun> runs, int older, List<Path> ofHunts, String history) {
+    private Optional<Section> sectionOf(
+            String name, List<ListedRun> runs, int older, List<Path> ofHunts, String history) {
         List<Row> rows = runs.stream().limit(SHOWN).map(this::row).toList();
         List<HuntRow> hunts = ofHunts.stream()
                 .limit(HUNTS_SHOWN)

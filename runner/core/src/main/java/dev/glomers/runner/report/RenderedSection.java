@@ -1,14 +1,14 @@
 package dev.glomers.runner.report;
 
-import java.util.stream.Stream;
+import dev.glomers.bench.support.Version;
 import dev.glomers.runner.archive.Archive;
-import org.apache.commons.codec.digest.DigestUtils;
 import dev.glomers.runner.archive.KnownFiles;
+import dev.glomers.runner.report.format.StatusMark;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.nio.file.Path;
-import dev.glomers.runner.report.format.StatusMark;
-import dev.glomers.bench.support.Version;
+import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * The part of the index for one experiment. The archive keeps it, so that a run need not read all earlier ones.
@@ -18,7 +18,13 @@ import dev.glomers.bench.support.Version;
  * @param problems the runs that could not be read
  */
 public record RenderedSection(
-        String name, String stamp, String html, StatusMark mark, long rank, List<String> problems, RenderedHistory history) {
+        String name,
+        String stamp,
+        String html,
+        StatusMark mark,
+        long rank,
+        List<String> problems,
+        RenderedHistory history) {
     /**
      * The steps and the charts of the experiment, which are what takes long.
      *
@@ -42,12 +48,17 @@ public record RenderedSection(
 
     /** These change with all that a history shows of each run. */
     static List<String> stampsOf(List<Path> runs) {
-        return runs.stream().map(run -> run.getFileName() + " " + Archive.stamp(run)).toList();
+        return runs.stream()
+                .map(run -> run.getFileName() + " " + Archive.stamp(run))
+                .toList();
     }
 
     /** The time of a directory changes with each report and comparison in it, since Glomers writes files by renaming new ones. */
     static String timesOf(Stream<Path> directories) {
-        return joined(directories.map(directory -> directory.getFileName() + " " + directory.toFile().lastModified()).toList());
+        return joined(directories
+                .map(directory ->
+                        directory.getFileName() + " " + directory.toFile().lastModified())
+                .toList());
     }
 
     static String joined(List<String> stamps) {

@@ -1,10 +1,10 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.bench.process.cache.UsedFiles;
+import dev.glomers.runner.run.identity.Recorder;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
-import java.nio.file.Path;
-import dev.glomers.runner.run.identity.Recorder;
-import dev.glomers.bench.process.cache.UsedFiles;
 
 /**
  * A test of a run that has begun, with what its nodes have used so far in all its tries and searches.

@@ -1,8 +1,5 @@
 package dev.glomers.runner.run;
 
-import dev.glomers.runner.run.identity.PlannedRecords;
-import dev.glomers.runner.run.identity.Recorder;
-import dev.glomers.runner.archive.TestRecord;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.StoredPlan;
 import dev.glomers.checkers.text.Warning;
@@ -13,10 +10,13 @@ import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.PackedStore;
 import dev.glomers.runner.archive.Reuse;
 import dev.glomers.runner.archive.TestFiles;
+import dev.glomers.runner.archive.TestRecord;
 import dev.glomers.runner.archive.TrimmedCell;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.run.identity.KnownResults;
 import dev.glomers.runner.run.identity.KnownResults.Known;
+import dev.glomers.runner.run.identity.PlannedRecords;
+import dev.glomers.runner.run.identity.Recorder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -47,7 +47,8 @@ record CellReuse(RunContext context, Cell cell, PreparedTest task, Recorder ownT
         return context.earlier()
                 .recordOf(cell)
                 .filter(last -> known().givesAnswers() && !last.plan().containsKey(PlannedRecords.NO_NODE))
-                .map(last -> context.recorded(cell).recorder().changesSince(last).lines())
+                .map(last ->
+                        context.recorded(cell).recorder().changesSince(last).lines())
                 .orElse(List.of());
     }
 

@@ -150,7 +150,8 @@ record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
     private void announce(Cell cell, PreparedTest task, List<String> changes) {
         String directory = context.directoryOf(cell).toString();
         List<String> command = context.engine().recordedArgv(task);
-        context.events().accept(new RunEvent.CellBegan(cell.planned().readableId(), cell.id(), directory, command, changes));
+        context.events()
+                .accept(new RunEvent.CellBegan(cell.planned().readableId(), cell.id(), directory, command, changes));
     }
 
     /** A verdict stands without its replay. A crash does not, since Ctrl-C may have caused it. */
@@ -209,8 +210,10 @@ record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
 
     /** Writes the cell's files. Returns its record as it is archived. */
     private CellRecord archive(GradedTest test, CellRecord found) throws IOException {
-        CellRecord result =
-                context.writeRecord(test.cell(), context.recorded(test.cell()).inputs(context.writer().directory()), found);
+        CellRecord result = context.writeRecord(
+                test.cell(),
+                context.recorded(test.cell()).inputs(context.writer().directory()),
+                found);
         saveSpace(test, result);
         context.writer().writeDetail(result.id(), test.result().detail());
         context.writer().writeCell(result);

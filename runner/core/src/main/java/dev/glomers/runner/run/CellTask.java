@@ -1,6 +1,5 @@
 package dev.glomers.runner.run;
 
-import dev.glomers.runner.run.identity.Recorder;
 import dev.glomers.bench.application.PairRun;
 import dev.glomers.bench.hunt.FaultSeeds;
 import dev.glomers.bench.input.PreparedTest;
@@ -15,6 +14,7 @@ import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.experiment.SharedSeed;
+import dev.glomers.runner.run.identity.Recorder;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;

@@ -1,21 +1,21 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.bench.plan.TestOption;
+import dev.glomers.checkers.Lazy;
 import dev.glomers.runner.archive.Archive;
-import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.IfReadable;
-import dev.glomers.checkers.Lazy;
+import dev.glomers.runner.archive.Outcome;
+import dev.glomers.runner.archive.TestRecord;
+import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.experiment.OptionOverrides;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import dev.glomers.runner.experiment.OptionOverrides;
 import java.util.Optional;
-import dev.glomers.runner.archive.Outcome;
-import java.nio.file.Path;
-import java.util.stream.Stream;
 import java.util.function.Supplier;
-import dev.glomers.bench.plan.TestOption;
-import dev.glomers.runner.archive.TestRecord;
+import java.util.stream.Stream;
 
 /** Finds how the tests of an experiment ended when they last ran, and what they depended on then. Thread-safe. */
 public final class EarlierTests {

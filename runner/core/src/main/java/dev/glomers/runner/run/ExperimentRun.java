@@ -1,8 +1,5 @@
 package dev.glomers.runner.run;
 
-import java.nio.file.Path;
-import java.util.concurrent.ConcurrentHashMap;
-import dev.glomers.runner.archive.TestList;
 import dev.glomers.bench.process.os.ProcessCpu;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellDetail;
@@ -12,10 +9,12 @@ import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.RunWriter;
+import dev.glomers.runner.archive.TestList;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Expectation;
 import dev.glomers.runner.experiment.NodeSpec;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -69,7 +69,16 @@ public final class ExperimentRun {
             }
         };
         RunContext context = new RunContext(
-                engine, writer, options, records, new ConcurrentHashMap<>(), earlier, clock, stopSwitch, events, statusEvents);
+                engine,
+                writer,
+                options,
+                records,
+                new ConcurrentHashMap<>(),
+                earlier,
+                clock,
+                stopSwitch,
+                events,
+                statusEvents);
         // Only a search for races needs the CPU time, whose readings would slow down a run of many short tests.
         CpuAccounts cpu = new CpuAccounts(options.raceTested().isEmpty() ? () -> Duration.ZERO : ProcessCpu::total);
         this.cellRun = new CellRun(context, seed, cpu);
@@ -113,7 +122,8 @@ public final class ExperimentRun {
             Set<String> planned = writer.manifest().plannedIds();
             for (Cell cell : built) {
                 if (!planned.contains(cell.id())) {
-                    records.withoutTest(cell).writeIn(TestList.buildFolder(writer.directory(), cell.id()), writer.manifest());
+                    records.withoutTest(cell)
+                            .writeIn(TestList.buildFolder(writer.directory(), cell.id()), writer.manifest());
                 } else if (cell.node() instanceof NodeSpec.Missing missing) {
                     skip(cell, missing);
                 } else {

@@ -76,8 +76,7 @@ record KnownTest(String record, Grounds grounds, Files files) {
      * @param denseTest the command that names that directory of the cell
      */
     Optional<CellRecord> recordFor(Cell cell, String denseTest) {
-        return KnownFiles.read(record, CellRecord.class)
-                .map(stored -> graded(stored, cell, denseTest));
+        return KnownFiles.read(record, CellRecord.class).map(stored -> graded(stored, cell, denseTest));
     }
 
     private CellRecord graded(CellRecord stored, Cell cell, String denseTest) {

@@ -137,8 +137,7 @@ public final class NodeBuilds implements AutoCloseable {
 
     private BuildSteps stepsHere(String script, SortedMap<String, String> environment) {
         return steps(
-                new NodeSetup(
-                        NodeSetup.UNNAMED, here, environment, Optional.of(NodeBuild.of(script))),
+                new NodeSetup(NodeSetup.UNNAMED, here, environment, Optional.of(NodeBuild.of(script))),
                 isInContainer,
                 "");
     }

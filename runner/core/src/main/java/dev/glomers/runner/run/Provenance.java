@@ -1,20 +1,18 @@
 package dev.glomers.runner.run;
 
-import dev.glomers.runner.archive.Ancestry;
-import java.util.stream.Collectors;
-import dev.glomers.runner.experiment.Experiment;
-import java.util.Set;
-import dev.glomers.runner.archive.TestedCommits;
 import static java.util.stream.Collectors.joining;
 
 import dev.glomers.bench.input.secret.HiddenValues;
 import dev.glomers.bench.process.image.Image;
 import dev.glomers.bench.support.yaml.YamlReader;
 import dev.glomers.checkers.history.TextFile;
+import dev.glomers.runner.archive.Ancestry;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.archive.RunManifest;
+import dev.glomers.runner.archive.TestedCommits;
 import dev.glomers.runner.engine.JarHash;
 import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.Git;
 import dev.glomers.runner.experiment.NodeSetup;
 import dev.glomers.runner.experiment.NodeSpec;
@@ -28,8 +26,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.codec.digest.DigestUtils;
 import org.apache.commons.codec.digest.MessageDigestAlgorithms;
@@ -125,9 +125,8 @@ public final class Provenance {
     /** Adds the commit of a node that has a workplace: its revision, or else the present one of its program's repository. */
     private static void addCommit(Map<String, String> facts, String node, NodeSpec.Command command) {
         NodeSetup setup = command.workplace().orElseThrow();
-        Optional<NodeSetup.NodeBuild.Revision> revision = setup.build()
-                .or(() -> setup.built().map(NodeSetup.Built::by))
-                .flatMap(NodeSetup.NodeBuild::revision);
+        Optional<NodeSetup.NodeBuild.Revision> revision =
+                setup.build().or(() -> setup.built().map(NodeSetup.Built::by)).flatMap(NodeSetup.NodeBuild::revision);
         if (revision.isPresent()) {
             addCommit(facts, node, revision.get().folder(), revision.get().commit());
             return;
@@ -142,7 +141,8 @@ public final class Provenance {
     /** With {@code -dirty} if files were changed. */
     private static Optional<String> commit(Path directory) {
         return Git.ask(directory, "rev-parse", "HEAD")
-                .flatMap(hash -> Git.isDirty(directory, false).map(isDirty -> isDirty ? hash + TestedCommits.DIRTY : hash));
+                .flatMap(hash ->
+                        Git.isDirty(directory, false).map(isDirty -> isDirty ? hash + TestedCommits.DIRTY : hash));
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.glomers.runner.run;
 
-import java.util.Optional;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
@@ -16,6 +15,7 @@ import dev.glomers.runner.archive.RunManifest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -62,8 +62,11 @@ public sealed interface RunEvent {
 
     /** @param changes what differs from the record that the test had when it last ran */
     record CellBegan(
-            @JsonIgnore String shown, String cell, String folder, List<String> argv, @JsonIgnore List<String> changes)
-            implements RunEvent {
+            @JsonIgnore String shown,
+            String cell,
+            String folder,
+            List<String> argv,
+            @JsonIgnore List<String> changes) implements RunEvent {
         /** {@code 3b runs again: ./node.py has changed, and 2 more.} */
         public Optional<String> whyAgain() {
             String more = changes.size() > 1 ? ", and " + (changes.size() - 1) + " more" : "";

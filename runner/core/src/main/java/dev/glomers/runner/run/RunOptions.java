@@ -1,23 +1,23 @@
 package dev.glomers.runner.run;
 
-import dev.glomers.runner.archive.CellStatus;
-import java.util.stream.Collectors;
-import dev.glomers.bench.support.Digest;
-import dev.glomers.runner.engine.Engine;
-import dev.glomers.runner.experiment.Expectation;
-import java.util.List;
-import dev.glomers.bench.support.json.RecordWriter;
-import dev.glomers.runner.archive.TestRecord;
 import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 
 import dev.glomers.bench.process.SearchBudget;
+import dev.glomers.bench.support.Digest;
+import dev.glomers.bench.support.json.RecordWriter;
+import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.TestRecord;
+import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.experiment.Expectation;
 import dev.glomers.runner.run.identity.KnownResults;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * How a run treats its cells.

@@ -1,28 +1,28 @@
 package dev.glomers.runner.run;
 
-import dev.glomers.runner.archive.Archive;
-import java.util.ArrayList;
-import dev.glomers.runner.experiment.Cell;
-import dev.glomers.runner.archive.CellWarning;
-import java.util.concurrent.ConcurrentHashMap;
+import dev.glomers.bench.process.cache.UsedFiles;
 import dev.glomers.bench.support.Digest;
-import dev.glomers.runner.engine.Engine;
+import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.CellWarning;
 import dev.glomers.runner.archive.EngineVersion;
+import dev.glomers.runner.archive.RecordChanges;
+import dev.glomers.runner.archive.RunManifest;
+import dev.glomers.runner.archive.TestRecord;
+import dev.glomers.runner.engine.Engine;
+import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.experiment.NodeSpec;
+import dev.glomers.runner.run.identity.PlannedRecords;
+import dev.glomers.runner.run.identity.Recorder;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import dev.glomers.runner.experiment.NodeSpec;
 import java.util.Optional;
-import java.nio.file.Path;
-import dev.glomers.runner.run.identity.PlannedRecords;
-import dev.glomers.runner.archive.RecordChanges;
-import dev.glomers.runner.run.identity.Recorder;
-import dev.glomers.runner.archive.RunManifest;
 import java.util.Set;
-import dev.glomers.runner.archive.TestRecord;
-import dev.glomers.bench.process.cache.UsedFiles;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Writes the records of the tests of a run or a hunt, and looks them up before it goes on. Thread-safe. */
 public final class RunRecords {

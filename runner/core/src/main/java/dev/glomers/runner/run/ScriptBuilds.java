@@ -26,7 +26,6 @@ final class ScriptBuilds {
     /** The files that the commands of each build name, as it has left them. */
     private final Map<SharedBuild, FileSnapshot> named = new LinkedHashMap<>();
 
-
     ScriptBuilds(Builder builder, Predicate<Path> isLeftOut) {
         this.builder = builder;
         this.isLeftOut = isLeftOut;

@@ -1,7 +1,5 @@
 package dev.glomers.runner.run;
 
-import java.util.Collection;
-import java.util.LinkedHashSet;
 import dev.glomers.bench.input.system.CommandReader;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.NodeSetup;
@@ -9,7 +7,9 @@ import dev.glomers.runner.experiment.NodeSpec;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -55,7 +55,8 @@ final class SharedBuild {
 
     /** Whether the user's script runs in the working tree, where it can overwrite what another one has made. */
     boolean writesAnywhere() {
-        return hasScript() && setup.build().flatMap(NodeSetup.NodeBuild::revision).isEmpty();
+        return hasScript()
+                && setup.build().flatMap(NodeSetup.NodeBuild::revision).isEmpty();
     }
 
     boolean hasScript() {

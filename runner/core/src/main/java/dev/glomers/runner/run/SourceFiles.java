@@ -1,7 +1,7 @@
 package dev.glomers.runner.run;
 
-import dev.glomers.runner.support.SystemFiles;
 import dev.glomers.checkers.text.Plural;
+import dev.glomers.runner.support.SystemFiles;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

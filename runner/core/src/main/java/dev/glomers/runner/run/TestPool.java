@@ -1,15 +1,15 @@
 package dev.glomers.runner.run;
 
-import dev.glomers.runner.archive.EngineVersion;
-import dev.glomers.runner.run.identity.Recorder;
-import dev.glomers.runner.archive.TestRecord;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.process.cache.UsedFiles;
+import dev.glomers.runner.archive.EngineVersion;
 import dev.glomers.runner.archive.Reuse;
+import dev.glomers.runner.archive.TestRecord;
 import dev.glomers.runner.engine.Attempt;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.run.identity.KnownResults;
+import dev.glomers.runner.run.identity.Recorder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

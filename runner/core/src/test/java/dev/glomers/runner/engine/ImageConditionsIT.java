@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("short")
 final class ImageConditionsIT {
     /** Prints two of its variables, and then starts what stands behind --bin with what stands behind --. */
-    private static final String HARNESS = "echo \"${SETTING-unset} $MAELSTROM_PLOTS\"; bin=$2; shift 3; exec \"$bin\" \"$@\"";
+    private static final String HARNESS =
+            "echo \"${SETTING-unset} $MAELSTROM_PLOTS\"; bin=$2; shift 3; exec \"$bin\" \"$@\"";
 
     @TempDir
     private Path directory = Path.of("");
@@ -36,7 +37,8 @@ final class ImageConditionsIT {
         ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
         builder.environment().putAll(Map.of("SETTING", value, "MAELSTROM_PLOTS", "none"));
 
-        byte[] output = builder.redirectErrorStream(true).start().getInputStream().readAllBytes();
+        byte[] output =
+                builder.redirectErrorStream(true).start().getInputStream().readAllBytes();
 
         assertEquals("unset none\n" + value + "\n", new String(output, UTF_8));
     }

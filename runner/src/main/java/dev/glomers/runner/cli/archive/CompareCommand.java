@@ -1,15 +1,12 @@
 package dev.glomers.runner.cli.archive;
 
-import dev.glomers.runner.archive.ArchiveException;
-import dev.glomers.runner.archive.CellGroup;
-import java.util.stream.Collectors;
-import dev.glomers.runner.cli.common.CommandErrors;
 import dev.glomers.bench.input.InvalidTestException;
 import dev.glomers.bench.support.RunScope;
-import dev.glomers.runner.cli.run.StoredRunRequest;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.ArchiveException;
 import dev.glomers.runner.archive.Baselines;
+import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.DirectoryName;
 import dev.glomers.runner.archive.HarnessKind;
 import dev.glomers.runner.archive.Metric;
@@ -19,9 +16,11 @@ import dev.glomers.runner.archive.RunClock;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.cli.common.ArchiveCommand;
 import dev.glomers.runner.cli.common.ArchiveOption;
+import dev.glomers.runner.cli.common.CommandErrors;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;
+import dev.glomers.runner.cli.run.StoredRunRequest;
 import dev.glomers.runner.report.ArchiveReport;
 import dev.glomers.runner.report.compare.ComparisonReport;
 import dev.glomers.runner.report.compare.ComparisonReport.Format;
@@ -39,6 +38,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -181,9 +181,14 @@ public final class CompareCommand extends ArchiveCommand {
 
     /** Asks for the run's tests again, with more repeats of these configurations. Empty if it has not got them. */
     private Optional<Run> addSeeds(Run run, List<CellGroup> groups, int repeats) {
-        int tests = groups.stream().mapToInt(it -> repeats - MoreSeeds.started(it)).sum();
+        int tests =
+                groups.stream().mapToInt(it -> repeats - MoreSeeds.started(it)).sum();
         err().println(Terminal.printable("Adding %s to %s, for %s repeats in %s"
-                .formatted(Plural.of(tests, "test"), run.directory(), repeats, Plural.of(groups.size(), "configuration"))));
+                .formatted(
+                        Plural.of(tests, "test"),
+                        run.directory(),
+                        repeats,
+                        Plural.of(groups.size(), "configuration"))));
         Set<String> ids = groups.stream().map(group -> group.first().id()).collect(Collectors.toSet());
         StoredRunRequest request = new StoredRunRequest(run.directory(), repeats, cell -> ids.contains(cell.id()));
         // The two runs may have other texts of the same files.

@@ -1,11 +1,11 @@
 package dev.glomers.runner.cli.archive;
 
-import dev.glomers.runner.cli.common.CiOption;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.Merge;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.cli.common.ArchiveCommand;
+import dev.glomers.runner.cli.common.CiOption;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.summary.HuntScreen;

@@ -1,6 +1,5 @@
 package dev.glomers.runner.cli.archive;
 
-import dev.glomers.runner.cli.summary.ExperimentHistory;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.HuntRecord;
@@ -11,6 +10,7 @@ import dev.glomers.runner.cli.common.ArchiveCommand;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.FormatOption;
 import dev.glomers.runner.cli.common.Terminal;
+import dev.glomers.runner.cli.summary.ExperimentHistory;
 import dev.glomers.runner.cli.summary.HuntScreen;
 import dev.glomers.runner.cli.summary.RunScreen;
 import dev.glomers.runner.report.format.ProvenanceLines;

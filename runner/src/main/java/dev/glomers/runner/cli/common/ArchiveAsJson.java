@@ -1,8 +1,5 @@
 package dev.glomers.runner.cli.common;
 
-import java.util.Optional;
-import dev.glomers.runner.archive.TestedCommits;
-import dev.glomers.runner.archive.TestedCommits.Commit;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellTable;
@@ -12,9 +9,12 @@ import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunSummary;
 import dev.glomers.runner.archive.RunTable;
+import dev.glomers.runner.archive.TestedCommits;
+import dev.glomers.runner.archive.TestedCommits.Commit;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -78,7 +78,9 @@ public final class ArchiveAsJson {
                 .put("engine", run.engine())
                 .put("harness", run.harness())
                 .put("gitCommit", commit.map(Commit::hash).orElse(null))
-                .put("gitDirty", commit.flatMap(Commit::isDirty).map(String::valueOf).orElse(null))
+                .put(
+                        "gitDirty",
+                        commit.flatMap(Commit::isDirty).map(String::valueOf).orElse(null))
                 .put("start", run.start().toString())
                 .put("end", end == null ? null : end.toString())
                 .put("state", hasEnded ? "ended" : Archive.isBeingWritten(directory) ? "running" : "cut-off");

@@ -22,9 +22,8 @@ public final class CiOption {
     @Option(
             names = "--summary",
             paramLabel = "FILE",
-            description =
-                    "Also write a Markdown summary of the results to this file, for example for a comment on a"
-                            + " pull request.")
+            description = "Also write a Markdown summary of the results to this file, for example for a comment on a"
+                    + " pull request.")
     private @Nullable Path summary;
 
     /** Checks before the run that the files can be written after it. */

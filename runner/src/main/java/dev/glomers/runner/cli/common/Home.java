@@ -1,6 +1,5 @@
 package dev.glomers.runner.cli.common;
 
-import dev.glomers.runner.run.Provenance;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.bench.support.Version;
 import dev.glomers.runner.engine.image.Checkout;
@@ -8,6 +7,7 @@ import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.ExperimentFiles;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.run.InputFiles;
+import dev.glomers.runner.run.Provenance;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

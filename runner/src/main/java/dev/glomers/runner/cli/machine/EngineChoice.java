@@ -143,7 +143,13 @@ public final class EngineChoice {
      * An engine that can run. {@code other} says how to get the other harness instead, if that can run the
      * experiment.
      */
-    public record Chosen(Engine engine, String reason, SupportedCells supported, ClockOption.Choice clock, String other, Settings settings)
+    public record Chosen(
+            Engine engine,
+            String reason,
+            SupportedCells supported,
+            ClockOption.Choice clock,
+            String other,
+            Settings settings)
             implements AutoCloseable {
         /** {@code the simulator 1.1.0, in virtual time. For the real Maelstrom, use --engine maelstrom.} */
         public String describe() {

@@ -1,8 +1,5 @@
 package dev.glomers.runner.cli.run;
 
-import java.nio.file.Path;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 
@@ -18,9 +15,12 @@ import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.RecordedFaults;
 import dev.glomers.runner.support.UserError;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -48,8 +48,7 @@ final class FaultFlags {
     static Cell withOwnFaults(Cell repeat, RecordedFaults recorded) {
         SortedMap<String, String> options = new TreeMap<>(repeat.options());
         options.remove(TestOption.NEMESIS_SCRIPT.label());
-        return recorded.playedBy(
-                copy(repeat, set(Cell::options).to(options)));
+        return recorded.playedBy(copy(repeat, set(Cell::options).to(options)));
     }
 
     /** If a cell has played only faults, the commands that reproduce it have {@code --nemesis-script}. */
@@ -95,8 +94,9 @@ final class FaultFlags {
                 .filter(script -> !script.isEmpty())
                 .toList();
         long withRequests = scripts.stream().filter(PlayedFaults::hasRequests).count();
-        return played.map(Played::origin).map(name -> "The faults come from %s in %s of %s with a nemesis, and the requests in %s."
-                .formatted(name, scripts.size(), Plural.of(all, "test"), withRequests));
+        return played.map(Played::origin)
+                .map(name -> "The faults come from %s in %s of %s with a nemesis, and the requests in %s."
+                        .formatted(name, scripts.size(), Plural.of(all, "test"), withRequests));
     }
 
     Optional<Played> played() {

@@ -1,10 +1,5 @@
 package dev.glomers.runner.cli.run;
 
-import dev.glomers.runner.cli.common.CiOption;
-import dev.glomers.runner.run.identity.PlannedRecords;
-import dev.glomers.runner.archive.RecordChanges;
-import dev.glomers.runner.run.RunRecords;
-import dev.glomers.runner.archive.TestList;
 import static dev.glomers.bench.hunt.Hunt.byName;
 
 import dev.glomers.bench.explain.Signature;
@@ -20,9 +15,12 @@ import dev.glomers.runner.archive.HuntScope;
 import dev.glomers.runner.archive.HuntWriter;
 import dev.glomers.runner.archive.InjectionFile;
 import dev.glomers.runner.archive.Outcome;
+import dev.glomers.runner.archive.RecordChanges;
 import dev.glomers.runner.archive.ReplayRecord;
 import dev.glomers.runner.archive.RunManifest;
+import dev.glomers.runner.archive.TestList;
 import dev.glomers.runner.cli.common.BarLine;
+import dev.glomers.runner.cli.common.CiOption;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.Home;
 import dev.glomers.runner.cli.common.ProcessArguments;
@@ -46,7 +44,9 @@ import dev.glomers.runner.report.hunt.HuntReport;
 import dev.glomers.runner.run.CellTask;
 import dev.glomers.runner.run.NodeBuilds;
 import dev.glomers.runner.run.RunOptions;
+import dev.glomers.runner.run.RunRecords;
 import dev.glomers.runner.run.Timing;
+import dev.glomers.runner.run.identity.PlannedRecords;
 import dev.glomers.runner.search.hunt.ControlRun;
 import dev.glomers.runner.search.hunt.FailureNames;
 import dev.glomers.runner.search.hunt.FailureShrinker;

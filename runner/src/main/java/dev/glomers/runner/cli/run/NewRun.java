@@ -1,35 +1,35 @@
 package dev.glomers.runner.cli.run;
 
-import java.util.ArrayList;
-import dev.glomers.runner.run.ChallengeRaces;
-import java.util.stream.Collectors;
-import java.util.HashSet;
-import dev.glomers.runner.experiment.NodeSetup;
-import dev.glomers.runner.run.identity.PlannedRecords;
-import dev.glomers.runner.archive.PlayedFaults;
-import java.util.Set;
 import dev.glomers.bench.input.StoredSecrets;
-import dev.glomers.runner.archive.TestList;
 import dev.glomers.bench.process.program.ShellSecrets;
 import dev.glomers.bench.support.Version;
 import dev.glomers.bench.support.yaml.Problem;
 import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.PlayedFaults;
 import dev.glomers.runner.archive.RunInputs;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunManifest.Shard;
 import dev.glomers.runner.archive.RunWriter;
+import dev.glomers.runner.archive.TestList;
 import dev.glomers.runner.cli.common.Home;
 import dev.glomers.runner.cli.machine.EngineChoice;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
+import dev.glomers.runner.experiment.NodeSetup;
+import dev.glomers.runner.run.ChallengeRaces;
 import dev.glomers.runner.run.ImageCommit;
 import dev.glomers.runner.run.Provenance;
 import dev.glomers.runner.run.RunOptions;
 import dev.glomers.runner.run.SupportedCells;
+import dev.glomers.runner.run.identity.PlannedRecords;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**

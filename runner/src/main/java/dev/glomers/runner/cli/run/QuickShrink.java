@@ -1,7 +1,5 @@
 package dev.glomers.runner.cli.run;
 
-import dev.glomers.runner.run.identity.Recorder;
-import dev.glomers.bench.support.ShellWords;
 import dev.glomers.bench.hunt.shrink.ShrinkListener;
 import dev.glomers.bench.hunt.shrink.ShrinkOptions;
 import dev.glomers.bench.hunt.shrink.ShrinkResult;
@@ -14,6 +12,7 @@ import dev.glomers.bench.process.SearchBudget;
 import dev.glomers.bench.process.TestThreads;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.session.recording.RaceExplanation;
+import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Grade;
@@ -24,6 +23,7 @@ import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.summary.Diagnosis;
 import dev.glomers.runner.report.command.NextStep;
 import dev.glomers.runner.run.identity.KnownResults;
+import dev.glomers.runner.run.identity.Recorder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -57,8 +57,8 @@ final class QuickShrink implements ShrinkListener {
             return Optional.empty();
         }
         // A reused result keeps these.
-        Recorder failure = Recorder.ofFacts(List.of(
-                Reuse.originOf(run, failed), failed.start().toString(), ShellWords.join(failed.argv())));
+        Recorder failure = Recorder.ofFacts(
+                List.of(Reuse.originOf(run, failed), failed.start().toString(), ShellWords.join(failed.argv())));
         try {
             return known.findOrRun(
                             failure,

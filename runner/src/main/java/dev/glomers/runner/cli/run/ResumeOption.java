@@ -1,17 +1,17 @@
 package dev.glomers.runner.cli.run;
 
-import dev.glomers.runner.archive.Archive;
-import java.util.function.Consumer;
-import dev.glomers.runner.report.format.ProvenanceLines;
-import dev.glomers.runner.archive.RecordChanges;
 import dev.glomers.bench.cli.common.HelpHeading;
+import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.IfReadable;
+import dev.glomers.runner.archive.RecordChanges;
 import dev.glomers.runner.cli.selection.ExperimentArgument;
+import dev.glomers.runner.report.format.ProvenanceLines;
 import dev.glomers.runner.support.UserError;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Stack;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -100,11 +100,14 @@ final class ResumeOption {
         String label = ProvenanceLines.label(session.manifest().provenance());
         Optional<Path> newest = archive.runsOf(session.manifest().experiment()).stream()
                 .limit(MAX_LATER_RUNS)
-                .filter(run -> IfReadable.get(() -> session.changesOfList(run, false).isEmpty()).orElse(false))
+                .filter(run -> IfReadable.get(
+                                () -> session.changesOfList(run, false).isEmpty())
+                        .orElse(false))
                 .filter(run -> !Archive.isBeingWritten(run))
                 .findFirst()
                 .filter(ResumeOption::isUnfinished)
-                .filter(run -> label.equals(ProvenanceLines.label(Archive.manifest(run).provenance())));
+                .filter(run ->
+                        label.equals(ProvenanceLines.label(Archive.manifest(run).provenance())));
         if (newest.isEmpty()) {
             return newest;
         }
@@ -112,7 +115,8 @@ final class ResumeOption {
         if (changes.isEmpty()) {
             return newest;
         }
-        remarks.accept(newest.get() + " is unfinished, but cannot go on: " + changes.lines().get(0));
+        remarks.accept(newest.get() + " is unfinished, but cannot go on: "
+                + changes.lines().get(0));
         return Optional.empty();
     }
 
@@ -125,7 +129,8 @@ final class ResumeOption {
         int planned = session.manifest().plan().size();
         Optional<Path> growing = meant(runs(session, archive, Optional.empty()))
                 .filter(run -> addsRepeats)
-                .filter(run -> IfReadable.get(() -> Archive.manifest(run).plan().size() < planned).orElse(false));
+                .filter(run -> IfReadable.get(() -> Archive.manifest(run).plan().size() < planned)
+                        .orElse(false));
         return choose(runs(session, archive, growing));
     }
 

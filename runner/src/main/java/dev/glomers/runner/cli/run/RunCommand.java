@@ -1,15 +1,13 @@
 package dev.glomers.runner.cli.run;
 
-import dev.glomers.runner.cli.common.CiOption;
-import dev.glomers.runner.cli.summary.ExperimentHistory;
-import java.util.regex.Pattern;
-import dev.glomers.checkers.text.Plural;
 import dev.glomers.bench.input.OptionFlags;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.process.os.DryRun;
 import dev.glomers.bench.session.output.StoreDetail;
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.RunWriter;
 import dev.glomers.runner.cli.common.ArchiveCommand;
+import dev.glomers.runner.cli.common.CiOption;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.ProcessArguments;
 import dev.glomers.runner.cli.common.Terminal;
@@ -21,6 +19,7 @@ import dev.glomers.runner.cli.selection.ChosenNodes;
 import dev.glomers.runner.cli.selection.ExperimentArgument;
 import dev.glomers.runner.cli.selection.NodeDirectory;
 import dev.glomers.runner.cli.selection.NodeOption;
+import dev.glomers.runner.cli.summary.ExperimentHistory;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.run.NodeBuilds;
 import dev.glomers.runner.run.RunOptions;
@@ -32,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -252,7 +252,8 @@ public final class RunCommand extends ArchiveCommand {
                 continue;
             }
             List<String> argv = new ArrayList<>(ProcessArguments.get());
-            argv.replaceAll(word -> word.equals(range) || word.endsWith("=" + range) ? word.replace(range, commit) : word);
+            argv.replaceAll(
+                    word -> word.equals(range) || word.endsWith("=" + range) ? word.replace(range, commit) : word);
             ExitCode code = runTests(plan.at(commit, node.build()), argv, RunView.quiet(err()));
             if (code != ExitCode.MET && code != ExitCode.MISSED && code != ExitCode.NOT_JUDGED) {
                 return code;

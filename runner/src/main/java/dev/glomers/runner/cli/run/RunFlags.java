@@ -1,13 +1,13 @@
 package dev.glomers.runner.cli.run;
 
+import dev.glomers.bench.process.SearchBudget;
+import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.run.CellTask;
-import dev.glomers.runner.engine.Engine;
-import java.util.List;
-import dev.glomers.bench.process.SearchBudget;
 import dev.glomers.runner.run.RunOptions;
 import dev.glomers.runner.support.UserError;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;

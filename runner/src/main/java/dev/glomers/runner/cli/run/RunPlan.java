@@ -1,9 +1,9 @@
 package dev.glomers.runner.cli.run;
 
-import dev.glomers.runner.cli.selection.ChosenNodes;
-import dev.glomers.runner.cli.machine.EngineChoice;
-import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.cli.common.GlomersCommand;
+import dev.glomers.runner.cli.machine.EngineChoice;
+import dev.glomers.runner.cli.selection.ChosenNodes;
+import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.run.RunOptions;
 
 /**

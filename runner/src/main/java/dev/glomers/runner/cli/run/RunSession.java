@@ -1,38 +1,38 @@
 package dev.glomers.runner.cli.run;
 
-import dev.glomers.runner.archive.Archive;
-import dev.glomers.runner.cli.common.ArchiveCommand;
-import dev.glomers.runner.report.ArchiveReport;
-import dev.glomers.runner.experiment.Cell;
-import java.time.Clock;
-import java.util.function.Consumer;
-import dev.glomers.runner.engine.Engine;
-import dev.glomers.runner.cli.common.ExitCode;
-import dev.glomers.runner.run.ExperimentRun;
-import java.time.Instant;
 import dev.glomers.checkers.Lazy;
-import java.util.List;
-import dev.glomers.runner.run.NodeBuilds;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
-import java.nio.file.Path;
+import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.ProgramFates;
-import dev.glomers.runner.run.Provenance;
 import dev.glomers.runner.archive.RecordChanges;
-import dev.glomers.runner.report.Reports;
 import dev.glomers.runner.archive.Run;
+import dev.glomers.runner.archive.RunManifest;
+import dev.glomers.runner.archive.RunWriter;
+import dev.glomers.runner.archive.TestList;
+import dev.glomers.runner.cli.common.ArchiveCommand;
+import dev.glomers.runner.cli.common.ExitCode;
+import dev.glomers.runner.cli.common.ShutdownGuard;
+import dev.glomers.runner.engine.Engine;
+import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.report.ArchiveReport;
+import dev.glomers.runner.report.Reports;
+import dev.glomers.runner.run.ExperimentRun;
+import dev.glomers.runner.run.NodeBuilds;
+import dev.glomers.runner.run.Provenance;
 import dev.glomers.runner.run.RunEvent;
 import dev.glomers.runner.run.RunLog;
-import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.run.RunOptions;
 import dev.glomers.runner.run.RunRecords;
-import dev.glomers.runner.archive.RunWriter;
-import java.util.Set;
-import dev.glomers.runner.cli.common.ShutdownGuard;
-import java.util.function.Supplier;
-import dev.glomers.runner.archive.TestList;
 import dev.glomers.runner.support.UserError;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The one operation on a list of tests: look each one up, and run those without an answer. An answer is a finished test of the run
@@ -77,7 +77,9 @@ final class RunSession implements AutoCloseable {
      */
     RecordChanges changesSince(Path run, boolean mayGrow) {
         RecordChanges changes = changesOfList(run, mayGrow);
-        if (!changes.isEmpty() || Archive.isBeingWritten(run) || finishedIn(run, planned.cells()).isEmpty()) {
+        if (!changes.isEmpty()
+                || Archive.isBeingWritten(run)
+                || finishedIn(run, planned.cells()).isEmpty()) {
             return changes;
         }
         RunRecords records =

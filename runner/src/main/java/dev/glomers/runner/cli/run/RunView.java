@@ -1,27 +1,27 @@
 package dev.glomers.runner.cli.run;
 
 import dev.glomers.runner.archive.Archive;
-import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.archive.Run;
+import dev.glomers.runner.archive.RunWriter;
 import dev.glomers.runner.cli.common.CiOption;
 import dev.glomers.runner.cli.common.CommandErrors;
-import java.time.Duration;
-import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.cli.common.ExitCode;
+import dev.glomers.runner.cli.common.Terminal;
+import dev.glomers.runner.cli.summary.RunScreen;
+import dev.glomers.runner.engine.Engine;
+import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.run.RunEvent;
+import dev.glomers.runner.run.RunOptions;
+import dev.glomers.runner.run.Timing;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.nio.file.Path;
-import java.io.PrintWriter;
-import dev.glomers.runner.archive.Run;
-import dev.glomers.runner.run.RunEvent;
-import dev.glomers.runner.run.RunOptions;
-import dev.glomers.runner.cli.summary.RunScreen;
-import dev.glomers.runner.archive.RunWriter;
-import dev.glomers.runner.cli.common.Terminal;
-import dev.glomers.runner.run.Timing;
-import java.io.Writer;
 
 /**
  * Shows a run while its tests run, and at its end.
@@ -60,7 +60,8 @@ record RunView(
         }
         Map<String, Duration> estimates = new LinkedHashMap<>();
         left.forEach(cell -> estimates.put(cell.id(), Timing.estimate(cell, engine)));
-        return new TextProgress(terminal, new TimeLeft(estimates, Timing.estimate(left, engine, jobs)), isVerbose, left);
+        return new TextProgress(
+                terminal, new TimeLeft(estimates, Timing.estimate(left, engine, jobs)), isVerbose, left);
     }
 
     void stop() {

@@ -1,32 +1,32 @@
 package dev.glomers.runner.cli.run;
 
+import dev.glomers.bench.input.InvalidTestException;
+import dev.glomers.bench.process.program.ShellSecrets;
+import dev.glomers.bench.session.output.StoreDetail;
 import dev.glomers.checkers.text.Secret;
 import dev.glomers.checkers.text.Secrets;
 import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.RecordChanges;
+import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.cli.common.ArchiveCommand;
-import dev.glomers.runner.experiment.Cell;
-import java.util.stream.Collectors;
-import dev.glomers.runner.cli.machine.EngineChoice;
 import dev.glomers.runner.cli.common.ExitCode;
+import dev.glomers.runner.cli.common.ProcessArguments;
+import dev.glomers.runner.cli.common.Terminal;
+import dev.glomers.runner.cli.machine.EngineChoice;
+import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.FurtherRepeats;
-import dev.glomers.bench.input.InvalidTestException;
-import dev.glomers.runner.run.identity.KnownResults;
-import java.util.List;
-import dev.glomers.runner.run.NodeBuilds;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.util.function.Predicate;
-import dev.glomers.runner.cli.common.ProcessArguments;
-import dev.glomers.runner.archive.RecordChanges;
 import dev.glomers.runner.experiment.RecordedFaults;
-import dev.glomers.runner.archive.RunManifest;
+import dev.glomers.runner.run.NodeBuilds;
 import dev.glomers.runner.run.RunOptions;
-import java.util.Set;
-import dev.glomers.bench.process.program.ShellSecrets;
-import dev.glomers.bench.session.output.StoreDetail;
-import dev.glomers.runner.cli.common.Terminal;
+import dev.glomers.runner.run.identity.KnownResults;
 import dev.glomers.runner.support.UserError;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Asks for the stored tests of a run again, and perhaps for more repeats of them.
@@ -61,9 +61,13 @@ public record StoredRunRequest(Path run, int repeats, Predicate<Cell> growing) {
     ExitCode complete(ArchiveCommand command, RunOptions options, RunView view) throws Refusal, InterruptedException {
         RunManifest manifest = Archive.manifest(run);
         // Which values are masked decides how a plan is recorded.
-        ShellSecrets.noteCommandLine(manifest.argv().stream().map(Secrets::reveal).filter(word -> !Secret.REFERENCE.matcher(word).find()).toList());
+        ShellSecrets.noteCommandLine(manifest.argv().stream()
+                .map(Secrets::reveal)
+                .filter(word -> !Secret.REFERENCE.matcher(word).find())
+                .toList());
         if (repeats > 1 && manifest.shard() != null) {
-            throw new Refusal("it is a shard, and further repeats would divide the tests differently", Optional.empty());
+            throw new Refusal(
+                    "it is a shard, and further repeats would divide the tests differently", Optional.empty());
         }
         Archive archive = Archive.around(run);
         KnownResults known = new FreshOption().in(archive);
@@ -74,7 +78,8 @@ public record StoredRunRequest(Path run, int repeats, Predicate<Cell> growing) {
             throw new Refusal(String.valueOf(e.getMessage()), Optional.empty());
         }
         ResolvedTests resolved = stored.resolved();
-        Experiment all = stored.experiment().only(withRepeats(stored.experiment().cells(), resolved.origin()));
+        Experiment all =
+                stored.experiment().only(withRepeats(stored.experiment().cells(), resolved.origin()));
         try (EngineChoice.Chosen chosen = EngineChoice.of(resolved.engine(), command.spec())
                 .choose(all, archive.folder(), StoreDetail.FEW_IF_VALID)) {
             Set<String> ofShard = manifest.plannedIds();

@@ -1,27 +1,27 @@
 package dev.glomers.runner.cli.run;
 
 import dev.glomers.runner.cli.common.ArchiveOption;
-import java.util.ArrayList;
-import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.cli.selection.CellSelection;
-import java.util.stream.Collectors;
-import dev.glomers.runner.run.EarlierTests;
+import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.FurtherRepeats;
 import dev.glomers.runner.experiment.Git;
+import dev.glomers.runner.experiment.NodeInGit;
+import dev.glomers.runner.report.compare.MoreSeeds;
+import dev.glomers.runner.run.EarlierTests;
+import dev.glomers.runner.search.bisect.Revisions;
+import dev.glomers.runner.support.UserError;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.glomers.runner.report.compare.MoreSeeds;
-import dev.glomers.runner.experiment.NodeInGit;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
-import java.util.Optional;
-import java.util.regex.Pattern;
-import dev.glomers.runner.search.bisect.Revisions;
-import java.util.Set;
-import java.util.stream.Stream;
-import dev.glomers.runner.support.UserError;
 
 /** The flags of {@code glomers run} that make its list of tests from an experiment, or that filter the list. */
 final class TestChoice {

@@ -1,7 +1,5 @@
 package dev.glomers.runner.cli.run;
 
-import java.util.HashSet;
-import java.util.Set;
 import dev.glomers.bench.process.SearchBudget;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.checkers.text.Plural;
@@ -17,9 +15,11 @@ import dev.glomers.runner.run.RunEvent;
 import dev.glomers.runner.run.RunEvent.CellEnded;
 import dev.glomers.runner.run.Timing;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -102,7 +102,9 @@ final class TextProgress implements ProgressOption.Progress {
 
     /** One change usually makes many tests run again, so only the first of them gets a line. */
     private void sayWhyAgain(RunEvent.CellBegan test) {
-        if (changes.size() < MAX_CHANGES && !test.changes().isEmpty() && changes.add(test.changes().get(0))) {
+        if (changes.size() < MAX_CHANGES
+                && !test.changes().isEmpty()
+                && changes.add(test.changes().get(0))) {
             test.whyAgain().ifPresent(text -> line.printAbove(() -> System.err.println(Terminal.printable(text))));
         }
     }

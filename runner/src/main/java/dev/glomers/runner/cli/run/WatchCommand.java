@@ -1,6 +1,5 @@
 package dev.glomers.runner.cli.run;
 
-import java.util.Optional;
 import dev.glomers.bench.session.output.StoreDetail;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.cli.common.ArchiveCommand;
@@ -24,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -133,7 +133,8 @@ public final class WatchCommand extends ArchiveCommand {
         List<String> argv = new ArrayList<>(List.of("run", experiment.toString()));
         nodes.forEach(text -> argv.addAll(List.of("--node", text)));
         argv.addAll(options(OWN));
-        return new NewRun(own, null, same, seed, "", argv, ResolvedTests.Origin.of(node, read, own.cells(), Optional.empty()));
+        return new NewRun(
+                own, null, same, seed, "", argv, ResolvedTests.Origin.of(node, read, own.cells(), Optional.empty()));
     }
 
     private Experiment cells(OwnNodes withNodes) {

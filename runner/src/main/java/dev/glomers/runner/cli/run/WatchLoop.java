@@ -1,6 +1,5 @@
 package dev.glomers.runner.cli.run;
 
-import dev.glomers.runner.run.EarlierTests;
 import dev.glomers.bench.process.os.TemporaryDirectory;
 import dev.glomers.bench.process.tracer.Handover;
 import dev.glomers.bench.support.RunScope;
@@ -12,6 +11,7 @@ import dev.glomers.runner.archive.RunWriter;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.report.ArchiveReport;
 import dev.glomers.runner.report.Reports;
+import dev.glomers.runner.run.EarlierTests;
 import dev.glomers.runner.run.ExperimentRun;
 import dev.glomers.runner.run.NodeBuilds;
 import dev.glomers.runner.run.RunEvent;

@@ -163,8 +163,8 @@ public final class NodeOption {
         probes.useMemory(builds == null ? ProbeMemory.NONE : builds.probeMemory());
         choosesVariables = experiment.cells().stream().anyMatch(Cell::choosesVariables);
         if (nodes.isEmpty()) {
-            Experiment built =
-                    experiment.only(experiment.cells().stream().map(this::withBuild).toList());
+            Experiment built = experiment.only(
+                    experiment.cells().stream().map(this::withBuild).toList());
             warnOfBuildWithoutVariables(built.cells(), out);
             return new ChosenNodes(new OwnNodes(built, List.of()), new ProgramFates(List.of()), Optional.empty());
         }
@@ -211,7 +211,8 @@ public final class NodeOption {
             return cell;
         }
         return command.workplace()
-                .filter(setup -> setup.build().isEmpty() && setup.folder().equals(Path.of("").toAbsolutePath()))
+                .filter(setup -> setup.build().isEmpty()
+                        && setup.folder().equals(Path.of("").toAbsolutePath()))
                 .map(setup -> setup.with(setup.folder(), Optional.of(NodeSetup.NodeBuild.of(build))))
                 .map(setup ->
                         cell.with(new NodeSpec.Command(command.executable(), command.arguments(), Optional.of(setup))))
@@ -296,7 +297,9 @@ public final class NodeOption {
                 programs.forEach(program -> found.kept().add(named.running(program), List.of(Challenges.of(cell))));
             }
         }
-        found.fates().addAll(choice.fates("", nodes.size() == 1 ? choice.directory() : Path.of("").toAbsolutePath()));
+        found.fates()
+                .addAll(choice.fates(
+                        "", nodes.size() == 1 ? choice.directory() : Path.of("").toAbsolutePath()));
     }
 
     /** The programs of a directory, or of a project that is built now. Empty for any other node. */
@@ -328,7 +331,9 @@ public final class NodeOption {
     private boolean isBuiltLater(Path path) {
         boolean needsScript = !build.isEmpty() && (Jar.isAt(path) || !Files.exists(path));
         boolean isProject = !Projects.at(path).isEmpty();
-        if (choosesVariables && (isProject || (!build.isEmpty() && path.startsWith(Path.of("").toAbsolutePath())))) {
+        if (choosesVariables
+                && (isProject
+                        || (!build.isEmpty() && path.startsWith(Path.of("").toAbsolutePath())))) {
             return true;
         }
         return builds == null && (needsScript || isProject);

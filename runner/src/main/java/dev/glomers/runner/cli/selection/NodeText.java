@@ -80,7 +80,10 @@ record NodeText(String text, boolean isBuiltLater) {
 
     Path path(String path) {
         try {
-            return Path.of("").toAbsolutePath().resolve(ShellWords.withHome(path)).normalize();
+            return Path.of("")
+                    .toAbsolutePath()
+                    .resolve(ShellWords.withHome(path))
+                    .normalize();
         } catch (InvalidPathException e) {
             throw error(text, "no path", "the path of an executable", "");
         }

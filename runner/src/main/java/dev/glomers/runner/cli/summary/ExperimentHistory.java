@@ -1,19 +1,19 @@
 package dev.glomers.runner.cli.summary;
 
 import dev.glomers.runner.archive.Archive;
-import dev.glomers.runner.cli.common.ArchiveOption;
-import dev.glomers.runner.report.ArchiveReport;
-import java.util.ArrayList;
-import java.nio.file.Files;
-import java.util.List;
-import dev.glomers.runner.report.index.ListedRun;
 import dev.glomers.runner.archive.Metric;
-import java.nio.file.Path;
-import java.io.PrintWriter;
 import dev.glomers.runner.archive.RunTable;
+import dev.glomers.runner.cli.common.ArchiveOption;
 import dev.glomers.runner.cli.common.Terminal;
-import dev.glomers.runner.support.UserError;
+import dev.glomers.runner.report.ArchiveReport;
 import dev.glomers.runner.report.index.History;
+import dev.glomers.runner.report.index.ListedRun;
+import dev.glomers.runner.support.UserError;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** All runs of an experiment, as the terminal shows their histories. */
 public record ExperimentHistory(Archive archive, String experiment, List<ListedRun> runs) {
@@ -36,7 +36,8 @@ public record ExperimentHistory(Archive archive, String experiment, List<ListedR
         }
         terminal.title(runs.get(0).summary().question());
         histories.forEach(history -> new HistoryScreen(terminal, history).print(metrics));
-        Path index = archive.folder().resolve(ArchiveReport.FILE).toAbsolutePath().normalize();
+        Path index =
+                archive.folder().resolve(ArchiveReport.FILE).toAbsolutePath().normalize();
         if (Files.exists(index)) {
             terminal.println("Report: " + Path.of("").toAbsolutePath().relativize(index));
         }

@@ -1,9 +1,8 @@
 package dev.glomers.bench.input.lookup;
 
-import dev.glomers.bench.input.secret.HiddenValues;
-import java.util.List;
 import dev.glomers.bench.check.CheckOptions;
 import dev.glomers.bench.check.Checkers;
+import dev.glomers.bench.input.secret.HiddenValues;
 import dev.glomers.bench.support.Nearest;
 import dev.glomers.bench.workload.NamedWorkload;
 import dev.glomers.bench.workload.Workload;
@@ -15,6 +14,7 @@ import dev.glomers.checkers.Checks;
 import dev.glomers.checkers.Explained;
 import dev.glomers.checkers.elle.ConsistencyModels;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;

@@ -1,11 +1,11 @@
 package dev.glomers.bench.input.secret;
 
-import java.util.regex.Pattern;
 import dev.glomers.bench.support.PrivateChecksums;
 import dev.glomers.checkers.text.CredentialOptions;
 import dev.glomers.checkers.text.Secret;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /** The first 128 bits of a value's SHA-256, which show whether it has changed. Those of secrets are {@link PrivateChecksums}. */

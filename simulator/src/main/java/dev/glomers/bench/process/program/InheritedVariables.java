@@ -26,7 +26,8 @@ public final class InheritedVariables {
     /** Some shells drop other names, so they would not reach the nodes of every engine. */
     private static final Pattern SHELL_NAME = Pattern.compile("[A-Za-z_]\\w*");
 
-    private static final Pattern OF_SESSION = Pattern.compile("PATH|HOME|USER|LOGNAME|LANG|LANGUAGE|LC_.*|TZ|JAVA_HOME|NODE_CDS");
+    private static final Pattern OF_SESSION =
+            Pattern.compile("PATH|HOME|USER|LOGNAME|LANG|LANGUAGE|LC_.*|TZ|JAVA_HOME|NODE_CDS");
 
     private static final Pattern OF_MACHINE = Pattern.compile("PATH|HOME|USER|LOGNAME|HOSTNAME|SHELL|TMPDIR|LANG"
             + "|GOROOT|PYTHONHOME|VIRTUAL_ENV|(CARGO|GEM|JAVA|MAELSTROM|RUSTUP)_HOME|(JAVA_TOOL|JDK_JAVA|_JAVA)_OPTIONS"

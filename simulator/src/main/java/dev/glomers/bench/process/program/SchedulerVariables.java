@@ -11,11 +11,12 @@ import java.util.regex.Pattern;
  */
 public final class SchedulerVariables {
     /** These names say whose they are. */
-    private static final Pattern DISTINCTIVE = Pattern.compile("CI|JOB_COMPLETION_INDEX|MAKE(FLAGS|LEVEL|_TERM(OUT|ERR))"
-            + "|(SLURMD?|SBATCH|SRUN|SALLOC|PBS|LSB|KUBERNETES|GITHUB|ACTIONS|GITLAB|CI|JENKINS|HUDSON|BUILDKITE)_.*"
-            + "|RUNNER_(ARCH|DEBUG|ENVIRONMENT|NAME|OS|PERFLOG|TEMP|TOOL_CACHE|TRACKING_ID|USER|WORKSPACE)"
-            + "|BUILD_(DISPLAY_NAME|ID|NUMBER|TAG|URL)|JOB_(BASE_NAME|DISPLAY_URL|NAME|URL)|EXECUTOR_NUMBER"
-            + "|MAVEN_(CMD_LINE_ARGS|PROJECTBASEDIR)|MFLAGS");
+    private static final Pattern DISTINCTIVE =
+            Pattern.compile("CI|JOB_COMPLETION_INDEX|MAKE(FLAGS|LEVEL|_TERM(OUT|ERR))"
+                    + "|(SLURMD?|SBATCH|SRUN|SALLOC|PBS|LSB|KUBERNETES|GITHUB|ACTIONS|GITLAB|CI|JENKINS|HUDSON|BUILDKITE)_.*"
+                    + "|RUNNER_(ARCH|DEBUG|ENVIRONMENT|NAME|OS|PERFLOG|TEMP|TOOL_CACHE|TRACKING_ID|USER|WORKSPACE)"
+                    + "|BUILD_(DISPLAY_NAME|ID|NUMBER|TAG|URL)|JOB_(BASE_NAME|DISPLAY_URL|NAME|URL)|EXECUTOR_NUMBER"
+                    + "|MAVEN_(CMD_LINE_ARGS|PROJECTBASEDIR)|MFLAGS");
 
     private static final List<Scheduler> SCHEDULERS = List.of(
             new Scheduler(
@@ -34,8 +35,8 @@ public final class SchedulerVariables {
                             + "|CHANGE_(AUTHOR\\w*|BRANCH|FORK|ID|TARGET|TITLE|URL)|GIT_(\\w*BRANCH|\\w*COMMIT|URL))=.*"));
 
     /** The variables that Kubernetes sets for a service in the pod's namespace. The group is the name of the service. */
-    private static final Pattern SERVICE_LINK =
-            Pattern.compile("(\\w+?)_(SERVICE_HOST|SERVICE_PORT(_\\w+)?|PORT(_\\d+_(TCP|UDP|SCTP)(_ADDR|_PORT|_PROTO)?)?)");
+    private static final Pattern SERVICE_LINK = Pattern.compile(
+            "(\\w+?)_(SERVICE_HOST|SERVICE_PORT(_\\w+)?|PORT(_\\d+_(TCP|UDP|SCTP)(_ADDR|_PORT|_PROTO)?)?)");
 
     /**
      * A scheduler that also sets names which users choose for their own variables.

@@ -1,10 +1,10 @@
 package dev.glomers.bench.process.program;
 
-import java.nio.file.Path;
 import dev.glomers.bench.support.RunScope;
 import dev.glomers.checkers.text.CredentialOptions;
 import dev.glomers.checkers.text.Secret;
 import dev.glomers.checkers.text.Secrets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package dev.glomers.bench.process.tracer;
 
-import dev.glomers.bench.process.program.InheritedVariables;
 import dev.glomers.bench.process.image.ImageHandover;
 import dev.glomers.bench.process.os.OwnedDirectories;
 import dev.glomers.bench.process.os.ProcessOwner;
+import dev.glomers.bench.process.program.InheritedVariables;
 import dev.glomers.bench.process.program.Launchers;
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.support.Consoles;

@@ -74,7 +74,8 @@ class InheritedVariablesTest {
 
     @Test
     void aContainerGetsSettingsButNotTheProgramsOfThisMachine() {
-        assertTrue(List.of("JAVA_OPTS", "APP_HOME", "PYTHONPATH", "TZ").stream().allMatch(InheritedVariables::isPortable));
+        assertTrue(
+                List.of("JAVA_OPTS", "APP_HOME", "PYTHONPATH", "TZ").stream().allMatch(InheritedVariables::isPortable));
         assertFalse(List.of("PATH", "JAVA_HOME", "LD_PRELOAD").stream().anyMatch(InheritedVariables::isPortable));
     }
 

@@ -1,13 +1,13 @@
 package dev.glomers.runner.archive.compat;
 
 import dev.glomers.bench.support.Digest;
-import java.util.Map;
-import tools.jackson.databind.node.ObjectNode;
+import dev.glomers.runner.support.SystemFiles;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import dev.glomers.runner.support.SystemFiles;
 import java.util.TreeMap;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What earlier versions have stored about the inputs of their tests. It suffices to merge their shards, but not to resume a run. */
 public final class FormerRecords {
@@ -37,7 +37,9 @@ public final class FormerRecords {
         record.set("plan", former.path("settings"));
         record.set("variables", former.path("inherited"));
         record.withObjectProperty("build")
-                .put("script", former.path("settings").path("the build of the node").asString(""));
+                .put(
+                        "script",
+                        former.path("settings").path("the build of the node").asString(""));
         former.path("files").forEachEntry((name, state) -> {
             ObjectNode owner = SystemFiles.include(Path.of(name)) ? record.withObjectProperty("machine") : record;
             owner.withObjectProperty("files").set(name, state);

@@ -1,7 +1,5 @@
 package dev.glomers.runner.archive.query;
 
-import dev.glomers.runner.archive.TestedCommits;
-import dev.glomers.runner.archive.TestedCommits.Commit;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.checkers.text.WordTable;
 import dev.glomers.runner.archive.Archive;
@@ -11,6 +9,8 @@ import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.RunSummary;
 import dev.glomers.runner.archive.RunTable;
+import dev.glomers.runner.archive.TestedCommits;
+import dev.glomers.runner.archive.TestedCommits.Commit;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

@@ -50,8 +50,9 @@ record DockerRunCommand(RecordedTest test, RunInvocation start, RunInputs inputs
     /** The line that gives these arguments to the image's Glomers. */
     RerunCommands running(List<String> arguments) {
         if (mount.isEmpty() && !inputs.paths().isEmpty()) {
-            String why = "There is no docker run line, because the run records no project that has all its files. Keep the"
-                    + " experiment and its nodes in one repository, and name them by relative paths.";
+            String why =
+                    "There is no docker run line, because the run records no project that has all its files. Keep the"
+                            + " experiment and its nodes in one repository, and name them by relative paths.";
             return new RerunCommands(RerunCommands.DOCKER_RUN, why, "", "");
         }
         Path directory = mount.map(ProjectMount::workingDirectory).orElse(ProjectMount.WORK);
@@ -68,7 +69,8 @@ record DockerRunCommand(RecordedTest test, RunInvocation start, RunInputs inputs
                 .filter(target -> !directory.equals(target))
                 .ifPresent(target -> Collections.addAll(words, "-e", "GLOMERS_RESULTS=" + target.resolve("results")));
         words.add(fact(IMAGE_WITH_NODE_JAR).or(start.request()::image).orElse(RunInvocation.IMAGE));
-        arguments.forEach(word -> words.add(mount.map(its -> its.translated(word)).orElse(word)));
+        arguments.forEach(
+                word -> words.add(mount.map(its -> its.translated(word)).orElse(word)));
         // Within double quotes, a shell would still interpret these characters.
         String volume = mount.map(its -> ":" + its.target().toString().replaceAll("[\"$`\\\\]", "\\\\$0"))
                 .orElse("/results:/results");
@@ -103,8 +105,9 @@ record DockerRunCommand(RecordedTest test, RunInvocation start, RunInputs inputs
         sentences.add(imageNeeded());
         mount.ifPresent(its -> sentences.addAll(projectNeeded(its.project())));
         if (test.node() instanceof RecordedTest.Services) {
-            sentences.add("The image must have the programs of the services, and they need the options for docker run in"
-                    + " docs/experiments.md.");
+            sentences.add(
+                    "The image must have the programs of the services, and they need the options for docker run in"
+                            + " docs/experiments.md.");
         }
         boolean hasRunInImage = start.manifest().engine().equals("docker") || inputs.isInContainer();
         if (start.wasOnSimulator() ? start.request().wantsRealClock() : !start.wasTraced()) {
@@ -113,7 +116,8 @@ record DockerRunCommand(RecordedTest test, RunInvocation start, RunInputs inputs
             sentences.add("The test ran with this machine's compilers and runtimes. If the image has other versions,"
                     + " the history may differ.");
         } else if (!inputs.isInContainer() && test.hasContainerPaths()) {
-            sentences.add("If the image compiles the node with another version of its compiler, the history may differ.");
+            sentences.add(
+                    "If the image compiles the node with another version of its compiler, the history may differ.");
         }
         if (!(test.node() instanceof RecordedTest.Example)) {
             sentences.add("If the node depends on an exported variable, add it with -e.");

@@ -106,7 +106,9 @@ public record RerunCommands(String engine, String note, String glomers, String h
     public static Optional<String> onPlainMaelstrom(
             CellRecord cell, RunManifest manifest, Path directory, boolean hasLocalMaelstrom) {
         RunInvocation start = new RunInvocation(manifest, directory);
-        if (!hasRun(cell) || start.wasOnPlainMaelstrom() || !RecordedTest.of(cell).isForMaelstrom(List::of)) {
+        if (!hasRun(cell)
+                || start.wasOnPlainMaelstrom()
+                || !RecordedTest.of(cell).isForMaelstrom(List::of)) {
             return Optional.empty();
         }
         String available = hasLocalMaelstrom ? "local" : "docker";
@@ -179,7 +181,8 @@ public record RerunCommands(String engine, String note, String glomers, String h
             String command = TestHints.command("shrink", Archive.cellFolder(directory, cell.id()), List.of());
             return RecordedTest.of(cell).isNodeGone() ? Optional.empty() : Optional.of(command);
         }
-        // The simulator cannot reproduce a test of Maelstrom, so a hunt has to find a failure first. It takes no revision.
+        // The simulator cannot reproduce a test of Maelstrom, so a hunt has to find a failure first. It takes no
+        // revision.
         return start.request().revision().isEmpty()
                 ? Optional.of(start.glomers("hunt", SIMULATOR, cell.id(), List.of()))
                 : Optional.empty();

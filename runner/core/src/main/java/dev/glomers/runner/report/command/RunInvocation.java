@@ -156,7 +156,10 @@ record RunInvocation(RunManifest manifest, RunRequest request, Path directory) {
             if (!option.isSwitch()) {
                 Collections.addAll(words, flag, value);
             } else {
-                words.add(Boolean.parseBoolean(value) ? flag : option.negatedFlag().orElse(flag + "=false"));
+                words.add(
+                        Boolean.parseBoolean(value)
+                                ? flag
+                                : option.negatedFlag().orElse(flag + "=false"));
             }
         });
     }

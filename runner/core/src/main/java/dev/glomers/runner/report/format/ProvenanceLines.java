@@ -1,12 +1,12 @@
 package dev.glomers.runner.report.format;
 
-import dev.glomers.runner.archive.Ancestry;
-import dev.glomers.runner.archive.TestedCommits;
 import dev.glomers.bench.support.ShellWords;
+import dev.glomers.runner.archive.Ancestry;
 import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.runner.archive.HarnessKind;
 import dev.glomers.runner.archive.RunInputs;
 import dev.glomers.runner.archive.RunManifest;
+import dev.glomers.runner.archive.TestedCommits;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;

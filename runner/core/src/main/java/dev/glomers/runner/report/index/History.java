@@ -1,10 +1,7 @@
 package dev.glomers.runner.report.index;
 
-import dev.glomers.runner.archive.Ancestry;
-import java.util.SortedMap;
-import dev.glomers.runner.archive.TestedCommits;
-
 import dev.glomers.checkers.text.Plural;
+import dev.glomers.runner.archive.Ancestry;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.EngineNames;
@@ -13,6 +10,7 @@ import dev.glomers.runner.archive.Reuse;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunClock;
 import dev.glomers.runner.archive.RunManifest;
+import dev.glomers.runner.archive.TestedCommits;
 import dev.glomers.runner.report.analysis.CaseSummary;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.answer.Alternative;
@@ -27,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;

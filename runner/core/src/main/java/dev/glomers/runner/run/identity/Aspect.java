@@ -1,8 +1,8 @@
 package dev.glomers.runner.run.identity;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.nio.file.Path;
 
 /**
  * An input that is not the content of a file. A record names it like a file below the path that it is about, as in {@code

@@ -1,15 +1,15 @@
 package dev.glomers.runner.run.identity;
 
-import dev.glomers.runner.experiment.Cell;
-import java.util.List;
-import dev.glomers.runner.experiment.NodeSetup;
-import dev.glomers.runner.experiment.NodeSpec;
-import java.util.Optional;
-import java.nio.file.Path;
-import dev.glomers.bench.support.PrivatePaths;
 import dev.glomers.bench.input.ProjectRoot;
+import dev.glomers.bench.support.PrivatePaths;
 import dev.glomers.runner.archive.TestRecord;
+import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.experiment.NodeSetup;
 import dev.glomers.runner.experiment.NodeSetup.Built;
+import dev.glomers.runner.experiment.NodeSpec;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Gives the files of a test names that are the same in each copy of the project, and wherever a build has put the node.
@@ -98,7 +98,8 @@ record FileNames(Path anchor, Path project, Optional<Built> copy, Optional<Path>
 
     /** Replaces the temporary directories in a text. */
     String relocated(String text) {
-        String original = copy.map(its -> text.replace(its.place().toString(), its.origin().toString()))
+        String original = copy.map(
+                        its -> text.replace(its.place().toString(), its.origin().toString()))
                 .orElse(text);
         return checkout.map(tree -> original.replace(tree.toString(), "/checkout"))
                 .orElse(original);

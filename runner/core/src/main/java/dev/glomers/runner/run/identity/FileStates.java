@@ -1,11 +1,10 @@
 package dev.glomers.runner.run.identity;
 
-import java.util.Optional;
 import dev.glomers.bench.process.cache.UsedFiles;
 import dev.glomers.bench.process.program.ProgramSources;
 import dev.glomers.bench.support.Digest;
-import dev.glomers.runner.archive.TestRecord;
 import dev.glomers.runner.archive.IfReadable;
+import dev.glomers.runner.archive.TestRecord;
 import dev.glomers.runner.programs.files.ContentDigest;
 import dev.glomers.runner.programs.project.Project;
 import dev.glomers.runner.support.SystemFiles;
@@ -17,6 +16,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -39,7 +39,9 @@ final class FileStates {
             if (aspect.isPresent()) {
                 return stateOf(aspect.get());
             }
-            return Files.isSymbolicLink(path) ? "link to " + Files.readSymbolicLink(path) + ", " + target(path) : target(path);
+            return Files.isSymbolicLink(path)
+                    ? "link to " + Files.readSymbolicLink(path) + ", " + target(path)
+                    : target(path);
         } catch (IOException e) {
             return UNREADABLE;
         }

@@ -1,10 +1,10 @@
 package dev.glomers.runner.run.identity;
 
-import dev.glomers.runner.archive.TestRecord;
 import dev.glomers.bench.process.cache.UsedFiles;
 import dev.glomers.checkers.Lazy;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.KnownFiles;
+import dev.glomers.runner.archive.TestRecord;
 import dev.glomers.runner.programs.choice.Probe;
 import dev.glomers.runner.programs.choice.ProbeMemory;
 import java.nio.file.Path;
@@ -66,8 +66,8 @@ public final class KnownResults {
         return (isFresh ? List.<KnownFiles.Answer>of() : files.get().answers(name))
                 .stream()
                         .filter(answer -> asked.changesSince(answer.inputs()).isEmpty())
-                        .flatMap(answer ->
-                                answer.as(type).stream().map(value -> new Known<>(value, asked.pathsOf(answer.inputs()))));
+                        .flatMap(answer -> answer.as(type).stream()
+                                .map(value -> new Known<>(value, asked.pathsOf(answer.inputs()))));
     }
 
     /** Keeps an answer, unless its record has a gap, or one of its inputs has changed while it was found. */

@@ -1,10 +1,10 @@
 package dev.glomers.runner.run.identity;
 
-import java.nio.file.Files;
-import java.util.HashMap;
 import dev.glomers.runner.archive.IfReadable;
-import java.util.Map;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 

@@ -1,34 +1,34 @@
 package dev.glomers.runner.run.identity;
 
-import dev.glomers.runner.engine.DockerEngine;
-import dev.glomers.runner.engine.Engine;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import dev.glomers.runner.experiment.Cell;
-import dev.glomers.runner.archive.CellDirectory;
-import dev.glomers.bench.input.system.CommandReader;
-import java.util.Deque;
-import java.nio.file.Files;
-import dev.glomers.runner.archive.IfReadable;
-import dev.glomers.runner.archive.KnownFiles;
-import dev.glomers.bench.plan.Launch;
-import java.nio.file.LinkOption;
-import java.util.List;
-import dev.glomers.runner.experiment.NodeSpec;
-import java.util.Optional;
-import java.nio.file.Path;
 import dev.glomers.bench.input.PlanFacts;
-import java.util.function.Predicate;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.ProjectRoot;
-import dev.glomers.bench.plan.Role;
-import dev.glomers.bench.process.program.SearchPath;
-import java.util.Set;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-import dev.glomers.bench.process.cache.UsedFiles;
 import dev.glomers.bench.input.lookup.WorkloadLoader;
+import dev.glomers.bench.input.system.CommandReader;
+import dev.glomers.bench.plan.Launch;
+import dev.glomers.bench.plan.Role;
+import dev.glomers.bench.process.cache.UsedFiles;
+import dev.glomers.bench.process.program.SearchPath;
+import dev.glomers.runner.archive.CellDirectory;
+import dev.glomers.runner.archive.IfReadable;
+import dev.glomers.runner.archive.KnownFiles;
 import dev.glomers.runner.archive.TestRecord.Gap;
+import dev.glomers.runner.engine.DockerEngine;
+import dev.glomers.runner.engine.Engine;
+import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.experiment.NodeSpec;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * What a test's plan says about the files of its nodes, besides what the tracer lists.
@@ -44,7 +44,8 @@ record NodeFiles(
         Supplier<List<Path>> probable,
         Optional<Path> workloadJar,
         boolean hasJavaWorkload) {
-    static final NodeFiles NONE = new NodeFiles(List.of(), Optional.empty(), Optional.empty(), List::of, Optional.empty(), false);
+    static final NodeFiles NONE =
+            new NodeFiles(List.of(), Optional.empty(), Optional.empty(), List::of, Optional.empty(), false);
 
     private static final int MAX_FILES_OF_VOLUME = 10_000;
 
@@ -73,7 +74,8 @@ record NodeFiles(
 
     static NodeFiles of(Launch.AsProcess program) {
         Path mainFile = new NodeSpec.Command(program.program(), program.arguments()).mainFile();
-        return new NodeFiles(List.of(program), Optional.of(mainFile), Optional.empty(), List::of, Optional.empty(), false);
+        return new NodeFiles(
+                List.of(program), Optional.of(mainFile), Optional.empty(), List::of, Optional.empty(), false);
     }
 
     boolean hasImages() {
@@ -115,7 +117,9 @@ record NodeFiles(
         for (int count = 0; !left.isEmpty() && count < MAX_FILES_OF_VOLUME; count++) {
             Path path = left.remove();
             paths.add(path);
-            if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) && !path.endsWith(".git") && !KnownFiles.areIn(path)) {
+            if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)
+                    && !path.endsWith(".git")
+                    && !KnownFiles.areIn(path)) {
                 paths.add(path.resolve(FileStates.ALL_ENTRIES));
                 left.addAll(CellDirectory.list(path, "*"));
             }

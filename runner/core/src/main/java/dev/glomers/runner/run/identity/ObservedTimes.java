@@ -1,25 +1,25 @@
 package dev.glomers.runner.run.identity;
 
-import org.apache.commons.codec.digest.DigestUtils;
+import dev.glomers.bench.process.cache.UsedFiles.Use;
 import dev.glomers.bench.process.os.OwnedDirectories;
+import dev.glomers.bench.process.program.ProgramSources;
+import dev.glomers.runner.archive.IfReadable;
+import dev.glomers.runner.support.SystemFiles;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.nio.file.attribute.FileTime;
-import java.nio.file.Files;
-import dev.glomers.runner.archive.IfReadable;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.nio.file.Path;
-import dev.glomers.bench.process.program.ProgramSources;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import dev.glomers.runner.support.SystemFiles;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import dev.glomers.bench.process.cache.UsedFiles.Use;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * Chooses the times of modification on which a result depends. Runtimes ask for the status of all code that they load, and each

@@ -1,34 +1,34 @@
 package dev.glomers.runner.run.identity;
 
-import dev.glomers.runner.archive.CellGroup;
-import java.util.ArrayList;
-import dev.glomers.runner.experiment.Cell;
-import dev.glomers.bench.input.secret.Checksum;
-import java.util.stream.Collectors;
-import dev.glomers.bench.support.Digest;
-import org.apache.commons.codec.digest.DigestUtils;
-import java.time.Duration;
-import dev.glomers.runner.engine.Engine;
-import dev.glomers.runner.archive.EngineVersion;
-import java.util.HashMap;
-import dev.glomers.bench.process.program.InheritedVariables;
-import java.util.List;
-import java.util.Map;
-import dev.glomers.runner.experiment.NodeSetup;
-import dev.glomers.runner.experiment.NodeSpec;
-import java.util.Optional;
-import java.nio.file.Path;
 import dev.glomers.bench.input.PlanFacts;
 import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.input.secret.Checksum;
+import dev.glomers.bench.process.program.InheritedVariables;
+import dev.glomers.bench.support.Digest;
 import dev.glomers.bench.support.PrivateChecksums;
+import dev.glomers.runner.archive.CellGroup;
+import dev.glomers.runner.archive.EngineVersion;
 import dev.glomers.runner.archive.ShardKey;
-import java.util.SortedMap;
 import dev.glomers.runner.archive.TestList;
 import dev.glomers.runner.archive.TestRecord;
-import java.util.TreeMap;
 import dev.glomers.runner.archive.TestRecord.Build;
 import dev.glomers.runner.archive.TestRecord.Checks;
 import dev.glomers.runner.archive.TestRecord.Machine;
+import dev.glomers.runner.engine.Engine;
+import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.experiment.NodeSetup;
+import dev.glomers.runner.experiment.NodeSpec;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /** Describes tests as far as they are known before their nodes run. */
 public final class PlannedRecords {
@@ -49,7 +49,8 @@ public final class PlannedRecords {
             String id = CellGroup.idWithoutRepetition(test.planned().readableId(), test.parameters());
             String node = nodes.computeIfAbsent(test.node(), first -> key.seal(Digest.of(describeNode(test))));
             configurations.computeIfAbsent(
-                    id, first -> new TestList.Configuration(test.withoutRepetition().shownParameters(), node));
+                    id,
+                    first -> new TestList.Configuration(test.withoutRepetition().shownParameters(), node));
         }
         return new TestList(key.seal(Digest.of(source)), configurations);
     }
@@ -85,7 +86,8 @@ public final class PlannedRecords {
         SortedMap<String, String> variables = new TreeMap<>();
         SortedMap<String, String> ofSession = new TreeMap<>();
         key.seal(plan.inheritedVariables())
-                .forEach((name, digest) -> (InheritedVariables.isOfSession(name) ? ofSession : variables).put(name, digest));
+                .forEach((name, digest) ->
+                        (InheritedVariables.isOfSession(name) ? ofSession : variables).put(name, digest));
         List<String> launch = List.of(
                 plan.digest(names::relocated),
                 engine.conditions().toString(),

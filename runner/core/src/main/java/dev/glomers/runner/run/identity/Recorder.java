@@ -1,34 +1,34 @@
 package dev.glomers.runner.run.identity;
 
-import java.util.ArrayList;
-import dev.glomers.runner.experiment.Cell;
-import dev.glomers.runner.engine.Engine;
-import dev.glomers.runner.archive.EngineVersion;
-import java.time.Instant;
-import java.nio.file.InvalidPathException;
-import dev.glomers.bench.plan.Launch;
-import java.util.List;
-import java.util.Optional;
-import dev.glomers.bench.process.os.OwnedDirectories;
-import java.nio.file.Path;
-import java.util.function.Predicate;
-import dev.glomers.bench.input.PreparedTest;
-import dev.glomers.runner.archive.RecordChanges;
-import dev.glomers.bench.support.RunScope;
-import dev.glomers.runner.archive.ShardKey;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.stream.Stream;
-import dev.glomers.runner.support.SystemFiles;
-import dev.glomers.runner.archive.TestRecord;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import dev.glomers.bench.process.cache.UsedFiles;
 import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 
+import dev.glomers.bench.input.PreparedTest;
+import dev.glomers.bench.plan.Launch;
+import dev.glomers.bench.process.cache.UsedFiles;
+import dev.glomers.bench.process.os.OwnedDirectories;
+import dev.glomers.bench.support.RunScope;
+import dev.glomers.runner.archive.EngineVersion;
+import dev.glomers.runner.archive.RecordChanges;
+import dev.glomers.runner.archive.ShardKey;
+import dev.glomers.runner.archive.TestRecord;
 import dev.glomers.runner.archive.TestRecord.Checks;
 import dev.glomers.runner.archive.TestRecord.Gap;
+import dev.glomers.runner.engine.Engine;
+import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.support.SystemFiles;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Completes the record of one test with the files that its nodes have used, and says what has changed since an earlier record.

@@ -1,17 +1,17 @@
 package dev.glomers.runner.run.identity;
 
-import java.util.EnumSet;
-import java.util.NavigableMap;
-import java.util.Set;
-import dev.glomers.runner.support.SystemFiles;
 import dev.glomers.bench.process.cache.UsedFiles;
 import dev.glomers.bench.process.cache.UsedFiles.Use;
 import dev.glomers.bench.process.program.ProgramFile;
 import dev.glomers.runner.programs.files.InterpreterCommand;
+import dev.glomers.runner.support.SystemFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -151,7 +151,8 @@ final class UsedPaths {
         if (isOnlyForImports) {
             return new Aspect(directory, Aspect.Kind.PYTHON_MODULES);
         }
-        List<String> own = logs().filter(log -> links.follow(log.resolveSibling("")).equals(links.follow(directory)))
+        List<String> own = logs().filter(
+                        log -> links.follow(log.resolveSibling("")).equals(links.follow(directory)))
                 .map(log -> String.valueOf(log.getFileName()))
                 .distinct()
                 .toList();

@@ -29,7 +29,8 @@ final class DockerRunCommandTest {
     private static final List<String> EXAMPLE = List.of("--program", "echo");
     private static final RunInputs SHIPPED = inputs("echo.yaml", List.of(), null, false);
 
-    private static RunInputs inputs(String experiment, List<Path> paths, @Nullable Path project, boolean isInContainer) {
+    private static RunInputs inputs(
+            String experiment, List<Path> paths, @Nullable Path project, boolean isInContainer) {
         return new RunInputs(
                 Path.of(experiment),
                 paths,

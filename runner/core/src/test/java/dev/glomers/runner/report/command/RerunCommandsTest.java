@@ -205,8 +205,7 @@ final class RerunCommandsTest {
                     first);
         }
 
-        RunInputs inImage =
-                new RunInputs(
+        RunInputs inImage = new RunInputs(
                 Path.of("broadcast.yaml"),
                 List.of(),
                 Optional.empty(),

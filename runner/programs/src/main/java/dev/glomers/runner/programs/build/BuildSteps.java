@@ -1,7 +1,5 @@
 package dev.glomers.runner.programs.build;
 
-import java.util.Collection;
-import java.util.function.Predicate;
 import dev.glomers.bench.process.program.ForeignProgram;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.programs.choice.Candidates;
@@ -17,12 +15,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The steps that build one node. They share a log, and each is announced to the owner. */
@@ -158,7 +158,8 @@ public final class BuildSteps {
         announcement.failures.forEach((part, failure) -> files.addUnbuilt(part, String.valueOf(failure.getMessage())));
         announcement.end(!files.startable().isEmpty());
         if (Files.isDirectory(named) && !hasScript) {
-            requireCurrent(CompiledSources.in(named).outside(builtRoots), files, "add --build COMMAND or the key build");
+            requireCurrent(
+                    CompiledSources.in(named).outside(builtRoots), files, "add --build COMMAND or the key build");
         }
         if (!projects.isEmpty() && files.possibleNodes().isEmpty()) {
             throw Files.exists(named)

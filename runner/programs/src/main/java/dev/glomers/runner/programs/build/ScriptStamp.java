@@ -1,8 +1,5 @@
 package dev.glomers.runner.programs.build;
 
-import org.apache.commons.codec.digest.DigestUtils;
-import tools.jackson.databind.json.JsonMapper;
-import java.util.Objects;
 import dev.glomers.bench.process.program.ProgramFile;
 import dev.glomers.runner.programs.files.SharedFiles;
 import dev.glomers.runner.programs.project.BuildSettings;
@@ -12,10 +9,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.apache.commons.codec.digest.DigestUtils;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Remembers what the user's scripts have written in a directory, and with which variables. Tools such as make compare only the
@@ -90,8 +90,8 @@ final class ScriptStamp {
         setBack.restore();
         try {
             FileTimes after = FileTimes.below(folder, isLeftOut);
-            Predicate<Path> isWritten =
-                    file -> !Objects.equals(after.byFile().get(file), before.byFile().get(file));
+            Predicate<Path> isWritten = file ->
+                    !Objects.equals(after.byFile().get(file), before.byFile().get(file));
             boolean hasWritten = after.byFile().keySet().stream().anyMatch(isWritten);
             saved = new Saved(
                     hasWritten ? script : saved.script(),

@@ -1,12 +1,12 @@
 package dev.glomers.runner.programs.choice;
 
-import java.util.Comparator;
-import org.apache.commons.io.FilenameUtils;
 import dev.glomers.bench.process.program.ProgramFile;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.apache.commons.io.FilenameUtils;
 
 /** The source files of a directory that need a compiler. Unless Glomers runs that compiler, its output may be stale. */
 public record CompiledSources(List<Path> sources) {

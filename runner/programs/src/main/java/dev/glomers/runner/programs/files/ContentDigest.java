@@ -1,18 +1,18 @@
 package dev.glomers.runner.programs.files;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.nio.charset.StandardCharsets;
-import java.util.zip.ZipEntry;
 import dev.glomers.bench.support.Digest;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
+import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 

@@ -1,7 +1,7 @@
 package dev.glomers.runner.programs.jvm;
 
-import dev.glomers.runner.programs.files.ContentDigest;
 import dev.glomers.bench.support.ShellWords;
+import dev.glomers.runner.programs.files.ContentDigest;
 import dev.glomers.runner.programs.files.SharedFiles;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,10 +1,10 @@
 package dev.glomers.runner.programs.project;
 
-import java.util.SortedMap;
 import dev.glomers.bench.process.program.InheritedVariables;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.commons.codec.digest.DigestUtils;
 import tools.jackson.databind.json.JsonMapper;

@@ -78,9 +78,7 @@ final class Go implements BuildTool {
      * path of a temporary checkout. Other paths stay, so that explanations can quote the sources.
      */
     static List<String> reproducible(Path root) {
-        return OwnedDirectories.contain(root)
-                ? List.of("-buildvcs=false", "-trimpath")
-                : List.of("-buildvcs=false");
+        return OwnedDirectories.contain(root) ? List.of("-buildvcs=false", "-trimpath") : List.of("-buildvcs=false");
     }
 
     /** Names each directory, because {@code ./...} leaves out those in which all files have build tags. */

@@ -31,6 +31,7 @@ final class Gradle implements JvmTool {
 
     /** Has the digest of the variables of the last complete build. Gradle does not notice if a task reads one directly. */
     private static final String VARIABLES = ".variables";
+
     private static final Pattern WRAPPER_VERSION =
             Pattern.compile("(?m)^distributionUrl.*gradle-([0-9]{1,3})\\.([0-9]{1,3})");
 

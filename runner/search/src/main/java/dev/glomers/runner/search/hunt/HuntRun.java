@@ -1,6 +1,5 @@
 package dev.glomers.runner.search.hunt;
 
-import dev.glomers.runner.run.RunRecords;
 import dev.glomers.bench.explain.Signature;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.process.SearchBudget;
@@ -16,6 +15,7 @@ import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.InjectionFile;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.run.RunRecords;
 import dev.glomers.runner.run.TestPool;
 import java.nio.file.Path;
 import java.time.Duration;
