@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.common;
 
+import java.util.Optional;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.OutputFile;
 import dev.glomers.runner.archive.Run;
@@ -25,6 +26,21 @@ public final class CiOption {
             description = "Also write a Markdown summary of the results to this file, for example for a comment on a"
                     + " pull request.")
     private @Nullable Path summary;
+
+    public static CiOption of(Optional<Path> junit, Optional<Path> summary) {
+        CiOption files = new CiOption();
+        files.junit = junit.orElse(null);
+        files.summary = summary.orElse(null);
+        return files;
+    }
+
+    public Optional<Path> junit() {
+        return Optional.ofNullable(junit).map(Path::toAbsolutePath);
+    }
+
+    public Optional<Path> summary() {
+        return Optional.ofNullable(summary).map(Path::toAbsolutePath);
+    }
 
     /** Checks before the run that the files can be written after it. */
     public void check() {

@@ -112,11 +112,11 @@ record NewRun(
     }
 
     /** Makes the run's directory, with all that is needed to continue the run. */
-    RunWriter start(Archive archive, RunManifest manifest, RunOptions options) {
+    RunWriter start(Archive archive, RunManifest manifest, RunOptions options, RunOutputs outputs) {
         TestList list = list();
         RunWriter writer = archive.startRun(manifest);
         StoredSecrets.rawCopy(experiment.source(), experiment.file()).ifPresent(writer::writeRawExperiment);
-        ResolvedTests.of(this, options).writeIn(writer);
+        ResolvedTests.of(this, options, outputs).writeIn(writer);
         list.writeIn(writer.directory(), manifest);
         return writer;
     }

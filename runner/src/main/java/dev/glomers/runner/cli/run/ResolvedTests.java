@@ -1,5 +1,36 @@
 package dev.glomers.runner.cli.run;
 
+import dev.glomers.runner.archive.Archive;
+import java.util.ArrayList;
+import dev.glomers.runner.programs.choice.Candidates;
+import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.cli.machine.EngineChoice;
+import dev.glomers.runner.experiment.Experiment;
+import dev.glomers.runner.cli.selection.ExperimentArgument;
+import dev.glomers.runner.experiment.ExperimentReader;
+import java.nio.file.Files;
+import dev.glomers.runner.experiment.FurtherRepeats;
+import dev.glomers.runner.cli.common.Home;
+import dev.glomers.bench.support.json.JsonMistake;
+import dev.glomers.bench.support.json.JsonTexts;
+import java.util.List;
+import dev.glomers.runner.run.NodeBuilds;
+import dev.glomers.runner.cli.selection.NodeOption;
+import dev.glomers.runner.experiment.NodeSetup;
+import dev.glomers.runner.experiment.NodeSpec;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.nio.file.Path;
+import dev.glomers.bench.support.json.RecordReader;
+import dev.glomers.bench.support.json.RecordWriter;
+import dev.glomers.runner.archive.RunManifest;
+import dev.glomers.runner.run.RunOptions;
+import dev.glomers.runner.archive.RunWriter;
+import dev.glomers.checkers.text.Secrets;
+import dev.glomers.bench.input.StoredSecrets;
+import dev.glomers.runner.programs.files.UnusableNodeException;
+import dev.glomers.runner.support.UserError;
 import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 
@@ -33,11 +64,9 @@ import dev.glomers.wire.Json;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -46,16 +75,15 @@ import tools.jackson.databind.node.ObjectNode;
  * on from it in any directory. References stand for the secrets.
  *
  * @param experiment the absolute path of its file
- * @param tests those of all shards
- * @param withServices the ids of those whose nodes are the services of the experiment, which only its text describes
+ * @param tests those of all shards. Only the text of the experiment describes services, so their tests have no nodes here
  */
 record ResolvedTests(
         Path experiment,
         Origin origin,
         List<Cell> tests,
-        List<String> withServices,
         EngineChoice.Settings engine,
-        Options options) {
+        Options options,
+        RunOutputs outputs) {
     /**
      * What the command has done to the experiment's tests, as far as it has to be done again for further ones.
      *
@@ -109,24 +137,28 @@ record ResolvedTests(
         }
     }
 
-    static ResolvedTests of(NewRun run, RunOptions options) {
-        List<Cell> tests = new ArrayList<>();
-        List<String> withServices = new ArrayList<>();
-        for (Cell test : run.cellsOfAllShards()) {
-            if (test.node() instanceof NodeSpec.Services) {
-                withServices.add(test.id());
-                tests.add(test.with(new NodeSpec.Missing(CellStatus.NOT_RUN, "")));
-            } else {
-                tests.add(test);
-            }
-        }
+    static ResolvedTests of(NewRun run, RunOptions options, RunOutputs outputs) {
+        NodeSpec none = new NodeSpec.Missing(CellStatus.NOT_RUN, "");
         return new ResolvedTests(
                 run.experiment().file().toAbsolutePath(),
                 run.origin(),
-                tests,
-                withServices,
+                run.cellsOfAllShards().stream()
+                        .map(test -> test.node() instanceof NodeSpec.Services ? test.with(none) : test)
+                        .toList(),
                 run.chosen().settings(),
-                Options.of(options));
+                Options.of(options),
+                outputs);
+    }
+
+    /** The defaults if the run has no readable list, which {@link #readAndBuild} then says. */
+    static RunOutputs outputsOf(Path run) {
+        try {
+            return Archive.resolvedTests(run)
+                    .map(text -> RecordReader.read(Json.parse(text).path("outputs"), RunOutputs.class))
+                    .orElse(RunOutputs.DEFAULT);
+        } catch (JacksonException | JsonMistake e) {
+            return RunOutputs.DEFAULT;
+        }
     }
 
     void writeIn(RunWriter run) {
@@ -160,7 +192,7 @@ record ResolvedTests(
                     experimentOf(run, Path.of(json.path("experiment").asString()), origin);
             JsonTexts.replace(json, "tests", (key, text) -> StoredSecrets.revealWord(text));
             ResolvedTests resolved = RecordReader.read(json, ResolvedTests.class);
-            return new Read(resolved, experiment.only(resolved.withServicesOf(experiment)));
+            return new Read(resolved, experiment.only(resolved.withNodesOf(experiment)));
         } catch (JacksonException | JsonMistake e) {
             throw new UserError("its list of tests is damaged, or is from another version of Glomers");
         }
@@ -201,15 +233,23 @@ record ResolvedTests(
         return copy(revealed, set(Experiment::source).to(source));
     }
 
-    private List<Cell> withServicesOf(Experiment written) {
+    /** The tests with the services of the experiment, and with the commits that its names, such as HEAD, mean now. */
+    private List<Cell> withNodesOf(Experiment written) {
+        if (origin.hasOwnNodes() || written.cells().stream().noneMatch(ResolvedTests::hasNodeOfText)) {
+            return tests;
+        }
         FurtherRepeats all = new FurtherRepeats(written.cells());
-        Set<String> ids = new HashSet<>(withServices);
-        List<Cell> complete = new ArrayList<>(tests);
-        complete.replaceAll(test -> !ids.contains(test.id())
-                ? test
-                : test.with(all.find(test.planned())
-                        .orElseThrow(() -> new UserError("its experiment no longer has the test " + test.id()))
-                        .node()));
+        List<Cell> complete = new ArrayList<>();
+        for (Cell test : tests) {
+            Cell listed = all.find(test.planned())
+                    .orElseThrow(() -> new UserError("its experiment no longer has the test " + test.id()));
+            complete.add(hasNodeOfText(listed) ? test.with(listed.node()) : test);
+        }
         return complete;
+    }
+
+    private static boolean hasNodeOfText(Cell test) {
+        return test.node() instanceof NodeSpec.Services
+                || test.setup().flatMap(NodeSetup::build).flatMap(NodeSetup.NodeBuild::revision).isPresent();
     }
 }

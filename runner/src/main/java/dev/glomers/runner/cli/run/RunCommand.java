@@ -24,8 +24,6 @@ import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.run.NodeBuilds;
 import dev.glomers.runner.run.RunOptions;
 import dev.glomers.runner.support.UserError;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -144,7 +142,7 @@ public final class RunCommand extends ArchiveCommand {
         UserError.require(
                 !fresh.isGiven() || !resume.isGiven(), "--fresh", "--resume beside it", "one of them, or none");
         if (!experimentArgument.isGiven() && resume.name().isPresent()) {
-            return shards.exitCode(runStoredTests(archive.run(resume.name().get())));
+            return runStoredTests(archive.run(resume.name().get()));
         }
         return isDryRun ? DryRun.during(this::runExperiment) : runExperiment();
     }
@@ -160,7 +158,7 @@ public final class RunCommand extends ArchiveCommand {
         }
         RunPlan atRevision =
                 choice.revision().map(name -> plan.at(name, node.build())).orElse(plan);
-        return shards.exitCode(runTests(atRevision, ProcessArguments.get(), view()));
+        return shards.exitCode(runTests(atRevision, ProcessArguments.get(), RunView.of(this, terminal(), outputs())));
     }
 
     /** Reads the experiment, and applies the flags to it. To find the programs of a directory, this builds them. */
@@ -223,8 +221,12 @@ public final class RunCommand extends ArchiveCommand {
                                 + "\n    remove this flag, or add --resume to the run's whole command line");
             }
         }
+        boolean choosesFormat = spec().commandLine().getParseResult().hasMatchedOption("--log-format");
+        RunOutputs outputs = outputs().after(ResolvedTests.outputsOf(run), choosesFormat);
         try {
-            return new StoredRunRequest(run, choice.repeats(), any -> true).complete(this, flags.options(), view());
+            ExitCode ended = new StoredRunRequest(run, choice.repeats(), any -> true)
+                    .complete(this, flags.options(), RunView.of(this, terminal(), outputs));
+            return ShardOption.exitCode(ended, outputs.isJudgedAtMerge());
         } catch (StoredRunRequest.Refusal e) {
             throw e.changes()
                     .map(changes -> ResumeOption.differs("run", run, changes))
@@ -252,9 +254,8 @@ public final class RunCommand extends ArchiveCommand {
                 continue;
             }
             List<String> argv = new ArrayList<>(ProcessArguments.get());
-            argv.replaceAll(
-                    word -> word.equals(range) || word.endsWith("=" + range) ? word.replace(range, commit) : word);
-            ExitCode code = runTests(plan.at(commit, node.build()), argv, RunView.quiet(err()));
+            argv.replaceAll(word -> word.equals(range) || word.endsWith("=" + range) ? word.replace(range, commit) : word);
+            ExitCode code = runTests(plan.at(commit, node.build()), argv, RunView.quiet(this, outputs()));
             if (code != ExitCode.MET && code != ExitCode.MISSED && code != ExitCode.NOT_JUDGED) {
                 return code;
             }
@@ -305,14 +306,9 @@ public final class RunCommand extends ArchiveCommand {
         missing.forEach(this::printAside);
     }
 
-    private RunView view() {
-        return new RunView(
-                terminal(),
-                err(),
-                progressOption.isJson() ? Optional.of(out()) : Optional.empty(),
-                verbose.isOn(),
-                leavesFailures ? Optional.empty() : Optional.of(new QuickShrink()),
-                ci);
+    private RunOutputs outputs() {
+        return new RunOutputs(
+                progressOption.isJson(), verbose.isOn(), leavesFailures, shards.isJudgedAtMerge(), ci.junit(), ci.summary());
     }
 
     /** Nobody reads text if a program reads the progress. */
@@ -322,7 +318,7 @@ public final class RunCommand extends ArchiveCommand {
             return super.terminal();
         }
         return progressOption.isJson()
-                ? Terminal.plain(new PrintWriter(Writer.nullWriter()))
+                ? RunView.unseen()
                 : verbose.applyTo(super.terminal());
     }
 }

@@ -109,7 +109,7 @@ final class RunSession implements AutoCloseable {
 
     /** Opens an archived run without {@linkplain #changesSince changes}, or else starts a new one. */
     RunWriter open(Optional<Path> archived) {
-        RunWriter writer = archived.map(this::resume).orElseGet(() -> planned.start(archive, manifest, options));
+        RunWriter writer = archived.map(this::resume).orElseGet(() -> planned.start(archive, manifest, options, view.outputs()));
         if (built != null) {
             // A node without a finished test may have changed.
             writer.addProvenance(Provenance.ofBuilds(planned.cellsToBuild(), built));
@@ -121,7 +121,7 @@ final class RunSession implements AutoCloseable {
     private RunWriter resume(Path run) {
         RunWriter writer =
                 RunWriter.extend(run, manifest.plan(), new RunManifest.Resumption(manifest.start(), manifest.argv()));
-        ResolvedTests.of(planned, options).writeIn(writer);
+        ResolvedTests.of(planned, options, view.outputs()).writeIn(writer);
         long finished = manifest.plannedIds().stream().filter(writer::isWritten).count();
         view.terminal()
                 .text("Resuming %s: %s of %s tests are finished"
@@ -164,7 +164,7 @@ final class RunSession implements AutoCloseable {
 
     private ExitCode report(Run run, Consumer<RunEvent> events, boolean isStopped) {
         Path report = Reports.write(run);
-        view.ci().write(run);
+        view.writeForCi(run);
         Path index = ArchiveReport.update(archive);
         events.accept(new RunEvent.RunEnded(run, isStopped));
         view.showEnd(run, options, report, index);

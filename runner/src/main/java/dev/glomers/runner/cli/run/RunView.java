@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.run;
 
+import dev.glomers.runner.cli.common.GlomersCommand;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunWriter;
@@ -26,25 +27,31 @@ import java.util.OptionalInt;
 /**
  * Shows a run while its tests run, and at its end.
  *
- * @param jsonOut present if a program reads the progress
- * @param shrink present if the last screen may shrink the first failure
+ * @param outputs the flags that the run stores
+ * @param isQuiet whether the caller shows the outcome instead, whatever these flags say
  */
-record RunView(
-        Terminal terminal,
-        PrintWriter err,
-        Optional<PrintWriter> jsonOut,
-        boolean isVerbose,
-        Optional<QuickShrink> shrink,
-        CiOption ci) {
-    /** For a run whose outcome its caller shows. */
-    static RunView quiet(PrintWriter err) {
-        return new RunView(
-                Terminal.plain(new PrintWriter(Writer.nullWriter())),
-                err,
-                Optional.empty(),
-                false,
-                Optional.empty(),
-                new CiOption());
+record RunView(Terminal terminal, PrintWriter out, PrintWriter err, RunOutputs outputs, boolean isQuiet, QuickShrink shrink) {
+    /** Nobody reads text if a program reads the progress. */
+    static RunView of(GlomersCommand command, Terminal terminal, RunOutputs outputs) {
+        return new RunView(outputs.isJson() ? unseen() : terminal, command.out(), command.err(), outputs, false, new QuickShrink());
+    }
+
+    static RunView quiet(GlomersCommand command, RunOutputs outputs) {
+        return new RunView(unseen(), command.out(), command.err(), outputs, true, new QuickShrink());
+    }
+
+    static Terminal unseen() {
+        return Terminal.plain(new PrintWriter(Writer.nullWriter()));
+    }
+
+    boolean isVerbose() {
+        return outputs.isVerbose();
+    }
+
+    void writeForCi(Run run) {
+        if (!isQuiet) {
+            CiOption.of(outputs.junit(), outputs.summary()).write(run);
+        }
     }
 
     /** A build that fails makes its node differ from the recorded one, or gives its tests that status. */
@@ -55,17 +62,16 @@ record RunView(
     }
 
     ProgressOption.Progress progress(List<Cell> left, Engine engine, OptionalInt jobs) {
-        if (jsonOut.isPresent()) {
-            return new ProgressOption.JsonProgress(jsonOut.get());
+        if (outputs.isJson() && !isQuiet) {
+            return new ProgressOption.JsonProgress(out);
         }
         Map<String, Duration> estimates = new LinkedHashMap<>();
         left.forEach(cell -> estimates.put(cell.id(), Timing.estimate(cell, engine)));
-        return new TextProgress(
-                terminal, new TimeLeft(estimates, Timing.estimate(left, engine, jobs)), isVerbose, left);
+        return new TextProgress(terminal, new TimeLeft(estimates, Timing.estimate(left, engine, jobs)), isVerbose(), left);
     }
 
     void stop() {
-        shrink.ifPresent(QuickShrink::stop);
+        shrink.stop();
     }
 
     ExitCode showFailure(RuntimeException failure, RunWriter run) {
@@ -77,17 +83,20 @@ record RunView(
     }
 
     void showEnd(Run run, RunOptions options, Path report, Path index) {
+        if (isQuiet || outputs.isJson()) {
+            return;
+        }
         RunScreen screen = new RunScreen(terminal, run);
-        if (isVerbose) {
+        if (isVerbose()) {
             screen.printVerbose();
-        } else if (jsonOut.isEmpty()) {
-            screen.print(shrink.flatMap(quick -> quick.firstFailureOf(run, terminal, options.known())));
+        } else {
+            screen.print(outputs.leavesFailures() ? Optional.empty() : shrink.firstFailureOf(run, terminal, options.known()));
         }
         if (options.runsTwice()) {
             screen.printSecondRuns();
         }
         terminal.println("Report: " + report);
-        if (isVerbose) {
+        if (isVerbose()) {
             terminal.println("All runs: " + index);
         }
         screen.printNextStep();

@@ -76,8 +76,16 @@ final class ShardOption {
                 new Shard(position, count, cells.stream().map(Cell::id).toList()));
     }
 
+    boolean isJudgedAtMerge() {
+        return isJudgedAtMerge;
+    }
+
     /** Replaces the exit code of a finished run or hunt if its results count only after the merge. */
     ExitCode exitCode(ExitCode ended) {
-        return isJudgedAtMerge && (ended == ExitCode.MISSED || ended == ExitCode.NOT_JUDGED) ? ExitCode.MET : ended;
+        return exitCode(ended, isJudgedAtMerge);
+    }
+
+    static ExitCode exitCode(ExitCode ended, boolean waitsForMerge) {
+        return waitsForMerge && (ended == ExitCode.MISSED || ended == ExitCode.NOT_JUDGED) ? ExitCode.MET : ended;
     }
 }

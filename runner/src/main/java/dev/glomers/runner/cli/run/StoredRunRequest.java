@@ -54,7 +54,7 @@ public record StoredRunRequest(Path run, int repeats, Predicate<Cell> growing) {
 
     /** Runs the tests that are missing, and prints only errors. */
     public ExitCode completeQuietly(ArchiveCommand command) throws Refusal, InterruptedException {
-        return complete(command, new RunOptions(), RunView.quiet(command.err()));
+        return complete(command, new RunOptions(), RunView.quiet(command, ResolvedTests.outputsOf(run)));
     }
 
     /** @param options those of the command line, of which only the jobs and the retries count */

@@ -171,7 +171,7 @@ final class WatchLoop {
         List<Cell> cells = planned.cells().stream()
                 .sorted(Comparator.comparing(cell -> !failed.contains(cell.id())))
                 .toList();
-        RunWriter writer = planned.start(archive, manifest, new RunOptions());
+        RunWriter writer = planned.start(archive, manifest, new RunOptions(), RunOutputs.DEFAULT);
         try {
             screen.testing(planned, writer.directory());
             ExperimentRun run = new ExperimentRun(
