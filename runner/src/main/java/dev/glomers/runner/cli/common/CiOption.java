@@ -1,6 +1,5 @@
 package dev.glomers.runner.cli.common;
 
-import java.util.Optional;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.OutputFile;
 import dev.glomers.runner.archive.Run;
@@ -10,6 +9,7 @@ import dev.glomers.runner.report.hunt.HuntJUnitXml;
 import dev.glomers.runner.report.hunt.HuntReport;
 import dev.glomers.runner.support.UserError;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -1,36 +1,5 @@
 package dev.glomers.runner.cli.run;
 
-import dev.glomers.runner.archive.Archive;
-import java.util.ArrayList;
-import dev.glomers.runner.programs.choice.Candidates;
-import dev.glomers.runner.experiment.Cell;
-import dev.glomers.runner.archive.CellStatus;
-import dev.glomers.runner.cli.machine.EngineChoice;
-import dev.glomers.runner.experiment.Experiment;
-import dev.glomers.runner.cli.selection.ExperimentArgument;
-import dev.glomers.runner.experiment.ExperimentReader;
-import java.nio.file.Files;
-import dev.glomers.runner.experiment.FurtherRepeats;
-import dev.glomers.runner.cli.common.Home;
-import dev.glomers.bench.support.json.JsonMistake;
-import dev.glomers.bench.support.json.JsonTexts;
-import java.util.List;
-import dev.glomers.runner.run.NodeBuilds;
-import dev.glomers.runner.cli.selection.NodeOption;
-import dev.glomers.runner.experiment.NodeSetup;
-import dev.glomers.runner.experiment.NodeSpec;
-import java.util.Optional;
-import java.util.OptionalInt;
-import java.nio.file.Path;
-import dev.glomers.bench.support.json.RecordReader;
-import dev.glomers.bench.support.json.RecordWriter;
-import dev.glomers.runner.archive.RunManifest;
-import dev.glomers.runner.run.RunOptions;
-import dev.glomers.runner.archive.RunWriter;
-import dev.glomers.checkers.text.Secrets;
-import dev.glomers.bench.input.StoredSecrets;
-import dev.glomers.runner.programs.files.UnusableNodeException;
-import dev.glomers.runner.support.UserError;
 import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 
@@ -250,6 +219,9 @@ record ResolvedTests(
 
     private static boolean hasNodeOfText(Cell test) {
         return test.node() instanceof NodeSpec.Services
-                || test.setup().flatMap(NodeSetup::build).flatMap(NodeSetup.NodeBuild::revision).isPresent();
+                || test.setup()
+                        .flatMap(NodeSetup::build)
+                        .flatMap(NodeSetup.NodeBuild::revision)
+                        .isPresent();
     }
 }

@@ -254,7 +254,8 @@ public final class RunCommand extends ArchiveCommand {
                 continue;
             }
             List<String> argv = new ArrayList<>(ProcessArguments.get());
-            argv.replaceAll(word -> word.equals(range) || word.endsWith("=" + range) ? word.replace(range, commit) : word);
+            argv.replaceAll(
+                    word -> word.equals(range) || word.endsWith("=" + range) ? word.replace(range, commit) : word);
             ExitCode code = runTests(plan.at(commit, node.build()), argv, RunView.quiet(this, outputs()));
             if (code != ExitCode.MET && code != ExitCode.MISSED && code != ExitCode.NOT_JUDGED) {
                 return code;
@@ -308,7 +309,12 @@ public final class RunCommand extends ArchiveCommand {
 
     private RunOutputs outputs() {
         return new RunOutputs(
-                progressOption.isJson(), verbose.isOn(), leavesFailures, shards.isJudgedAtMerge(), ci.junit(), ci.summary());
+                progressOption.isJson(),
+                verbose.isOn(),
+                leavesFailures,
+                shards.isJudgedAtMerge(),
+                ci.junit(),
+                ci.summary());
     }
 
     /** Nobody reads text if a program reads the progress. */
@@ -317,8 +323,6 @@ public final class RunCommand extends ArchiveCommand {
         if (isDryRun) {
             return super.terminal();
         }
-        return progressOption.isJson()
-                ? RunView.unseen()
-                : verbose.applyTo(super.terminal());
+        return progressOption.isJson() ? RunView.unseen() : verbose.applyTo(super.terminal());
     }
 }

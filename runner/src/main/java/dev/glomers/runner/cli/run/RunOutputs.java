@@ -1,7 +1,7 @@
 package dev.glomers.runner.cli.run;
 
-import java.util.Optional;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * The flags of a run that only say how it reports. A run that goes on from its stored tests keeps them.

@@ -109,7 +109,8 @@ final class RunSession implements AutoCloseable {
 
     /** Opens an archived run without {@linkplain #changesSince changes}, or else starts a new one. */
     RunWriter open(Optional<Path> archived) {
-        RunWriter writer = archived.map(this::resume).orElseGet(() -> planned.start(archive, manifest, options, view.outputs()));
+        RunWriter writer =
+                archived.map(this::resume).orElseGet(() -> planned.start(archive, manifest, options, view.outputs()));
         if (built != null) {
             // A node without a finished test may have changed.
             writer.addProvenance(Provenance.ofBuilds(planned.cellsToBuild(), built));

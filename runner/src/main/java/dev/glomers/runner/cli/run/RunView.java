@@ -1,12 +1,12 @@
 package dev.glomers.runner.cli.run;
 
-import dev.glomers.runner.cli.common.GlomersCommand;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunWriter;
 import dev.glomers.runner.cli.common.CiOption;
 import dev.glomers.runner.cli.common.CommandErrors;
 import dev.glomers.runner.cli.common.ExitCode;
+import dev.glomers.runner.cli.common.GlomersCommand;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.summary.RunScreen;
 import dev.glomers.runner.engine.Engine;
@@ -30,10 +30,17 @@ import java.util.OptionalInt;
  * @param outputs the flags that the run stores
  * @param isQuiet whether the caller shows the outcome instead, whatever these flags say
  */
-record RunView(Terminal terminal, PrintWriter out, PrintWriter err, RunOutputs outputs, boolean isQuiet, QuickShrink shrink) {
+record RunView(
+        Terminal terminal, PrintWriter out, PrintWriter err, RunOutputs outputs, boolean isQuiet, QuickShrink shrink) {
     /** Nobody reads text if a program reads the progress. */
     static RunView of(GlomersCommand command, Terminal terminal, RunOutputs outputs) {
-        return new RunView(outputs.isJson() ? unseen() : terminal, command.out(), command.err(), outputs, false, new QuickShrink());
+        return new RunView(
+                outputs.isJson() ? unseen() : terminal,
+                command.out(),
+                command.err(),
+                outputs,
+                false,
+                new QuickShrink());
     }
 
     static RunView quiet(GlomersCommand command, RunOutputs outputs) {
@@ -67,7 +74,8 @@ record RunView(Terminal terminal, PrintWriter out, PrintWriter err, RunOutputs o
         }
         Map<String, Duration> estimates = new LinkedHashMap<>();
         left.forEach(cell -> estimates.put(cell.id(), Timing.estimate(cell, engine)));
-        return new TextProgress(terminal, new TimeLeft(estimates, Timing.estimate(left, engine, jobs)), isVerbose(), left);
+        return new TextProgress(
+                terminal, new TimeLeft(estimates, Timing.estimate(left, engine, jobs)), isVerbose(), left);
     }
 
     void stop() {
@@ -90,7 +98,10 @@ record RunView(Terminal terminal, PrintWriter out, PrintWriter err, RunOutputs o
         if (isVerbose()) {
             screen.printVerbose();
         } else {
-            screen.print(outputs.leavesFailures() ? Optional.empty() : shrink.firstFailureOf(run, terminal, options.known()));
+            screen.print(
+                    outputs.leavesFailures()
+                            ? Optional.empty()
+                            : shrink.firstFailureOf(run, terminal, options.known()));
         }
         if (options.runsTwice()) {
             screen.printSecondRuns();
