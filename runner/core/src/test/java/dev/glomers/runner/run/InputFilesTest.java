@@ -2,6 +2,7 @@ package dev.glomers.runner.run;
 
 import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.session.output.StoreDetail;
@@ -51,7 +52,7 @@ final class InputFilesTest {
 
     private void git(String... arguments) {
         needs(Need.program("git"));
-        Git.ask(project, arguments).orElseThrow();
+        assertTrue(Git.ask(project, arguments).isPresent());
     }
 
     @Test
