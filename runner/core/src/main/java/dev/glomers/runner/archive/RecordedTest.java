@@ -66,7 +66,7 @@ public record RecordedTest(
             options.remove(TestOption.FAULT_MODEL, FaultModel.LATEST.label());
         }
         return new RecordedTest(
-                flags.value("-w").orElse(""),
+                flags.value("-w").or(() -> flags.value("--workload")).orElse(""),
                 node,
                 flags.ofNode().stream().skip(startsWithName ? 1 : 0).toList(),
                 flags.value("--nodes"),

@@ -2,6 +2,7 @@ package dev.glomers.runner.cli.machine;
 
 import dev.glomers.bench.cli.common.HelpHeading;
 import dev.glomers.bench.plan.TestOption;
+import dev.glomers.bench.process.tracer.Handover;
 import dev.glomers.bench.process.tracer.LinuxContainer;
 import dev.glomers.bench.process.tracer.NodeInputs;
 import dev.glomers.bench.process.tracer.TracerProgram;
