@@ -1,5 +1,7 @@
 package dev.glomers.runner.cli;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static dev.glomers.bench.needs.Need.needs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -99,6 +101,35 @@ final class RecordsOfShellsIT {
         shell(0, "unshare $([ $(id -u) = 0 ] || echo -r) -m sh shards.sh");
 
         assertTrue(merge(2).contains("my-node has changed"));
+    }
+
+    /** The changes that {@link ReuseIT} cannot make within one JVM. Each makes the node too slow for its limit. */
+    @ParameterizedTest
+    @Tag("long")
+    @ValueSource(strings = {"export DELAY_MS=100", "export BUILT_DELAY=0.1", "sed -i 's/^DELAY = 0/& + 0.1/' node.py"})
+    void afterAChangeOfAVariableOrABuildTheResultEqualsAFreshOneOrIsRefused(String change) throws Exception {
+        Files.writeString(directory.resolve("build.sh"), """
+                sed "s/^DELAY = 0/& + ${BUILT_DELAY:-0}/" node.py >built && chmod +x built
+                """);
+        Files.writeString(directory.resolve("echo.yaml"), """
+                question: How fast is it?
+                workload: echo
+                node: {command: [./built], build: sh build.sh}
+                options: {node-count: 1, time-limit: 1}
+                expectations: {op-latency.p50: "< 50 ms"}
+                repeats: 2
+                """);
+        String run = "\"$GLOMERS\" run echo.yaml --no-shrink --results results";
+        shell(0, run + " && " + shard(1));
+
+        String changed = change + "; ";
+        String refusal = shell(2, changed + "\"$GLOMERS\" run --resume results/echo/2* --repeats 4");
+        shell(1, changed + run);
+        shell(1, changed + run + " --fresh");
+        shell(1, changed + shard(2));
+
+        assertTrue(refusal.contains("began with something else"), refusal);
+        merge(2);
     }
 
     @Test
