@@ -108,7 +108,17 @@ final class FreshCloneIT {
         }
 
         assertTrue(history(test).contains(":ok"), history(test));
-        assertEquals(history(test), history(onlyTest(clone)));
+        boolean isOfStandIn = List.of(flags).contains("docker") && image.equals(MaelstromImage.NAME);
+        if (isOfStandIn) {
+            // Unlike Maelstrom, our stand-in looks for the project around it, and each system call takes a microsecond.
+            assertEquals(inMillis(history(test)), inMillis(history(onlyTest(clone))));
+        } else {
+            assertEquals(history(test), history(onlyTest(clone)));
+        }
+    }
+
+    private static String inMillis(String history) {
+        return history.replaceAll("(:time \\d*?)\\d{1,6},", "$1,");
     }
 
     private static void giveTo(String owner, Path directory, String image) throws IOException, InterruptedException {

@@ -148,6 +148,7 @@ public final class RunCommand extends ArchiveCommand {
     }
 
     private ExitCode runExperiment() {
+        choice.range().ifPresent(this::refuseFlagsOfOneRun);
         RunPlan plan = chooseTests(flags.options().reusing(fresh.in(archive.open())));
         if (plan.tests().cells().isEmpty()) {
             return withoutTests(
@@ -235,14 +236,17 @@ public final class RunCommand extends ArchiveCommand {
         }
     }
 
-    /** Each commit gets an ordinary run, which can be resumed and compared. Returns the worst exit code. */
-    private ExitCode runEachCommit(RunPlan plan, String range) {
+    private void refuseFlagsOfOneRun(String range) {
         for (String flag : FLAGS_OF_ONE_RUN) {
             if (spec().commandLine().getParseResult().hasMatchedOption(flag)) {
                 throw new UserError(flag + ": found the range " + range
                         + ", which makes several runs\n    remove this flag, or name a single revision");
             }
         }
+    }
+
+    /** Each commit gets an ordinary run, which can be resumed and compared. Returns the worst exit code. */
+    private ExitCode runEachCommit(RunPlan plan, String range) {
         Map<String, String> subjects =
                 TestChoice.commitsOf(range, plan.tests().cells().get(0), node.build());
         terminal().text("A run for each of " + Plural.of(subjects.size(), "commit") + ":");
@@ -292,7 +296,9 @@ public final class RunCommand extends ArchiveCommand {
         Optional<String> leftOut = plan.nodes().own().leftOut(selection::picks);
         List<String> missing = engineChoice.missingLanguages(planned.chosen(), planned.cells());
         if (isDryRun) {
-            new DryRunScreen(terminal, planned, planned.withRaceTests(plan.options()), archive.folder()).print(leftOut);
+            // A dry run has no events, so it prints its text whatever --log-format says.
+            new DryRunScreen(terminal(), planned, planned.withRaceTests(plan.options()), archive.folder())
+                    .print(leftOut);
             missing.forEach(err()::println);
             return;
         }
