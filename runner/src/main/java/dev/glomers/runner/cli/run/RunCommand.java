@@ -238,7 +238,11 @@ public final class RunCommand extends ArchiveCommand {
 
     private void refuseFlagsOfOneRun(String range) {
         for (String flag : FLAGS_OF_ONE_RUN) {
-            if (spec().commandLine().getParseResult().hasMatchedOption(flag)) {
+            // Picocli does not list an option that consumes its own parameters.
+            boolean isGiven = flag.equals("--resume")
+                    ? resume.isGiven()
+                    : spec().commandLine().getParseResult().hasMatchedOption(flag);
+            if (isGiven) {
                 throw new UserError(flag + ": found the range " + range
                         + ", which makes several runs\n    remove this flag, or name a single revision");
             }
