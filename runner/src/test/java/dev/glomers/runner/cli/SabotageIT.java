@@ -284,7 +284,7 @@ final class SabotageIT {
                 workload: unique-ids
                 node: %s
                 options: {node-count: %s, concurrency: 12, rate: 2, time-limit: 60, nemesis: kill, nemesis-interval: 5}
-                repeats: 4
+                repeats: 8
                 """.formatted(
                         Path.of("src/test/resources/faults/stays_dead.py").toAbsolutePath(), nodes));
 
