@@ -4,7 +4,6 @@ import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.support.PrivatePaths;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.archive.RunInputs;
-import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.Git;
@@ -36,7 +35,7 @@ public record InputFiles(Path bundled, Optional<Path> checkoutJar, boolean isInC
             Stream.of("/", "/opt", "/results", "/tmp", "/var").map(Path::of).toList();
 
     /** @param isRepositoryDirty whether the repository of the experiment's file has uncommitted changes */
-    public RunInputs of(Experiment experiment, Engine engine, boolean isRepositoryDirty) {
+    public RunInputs of(Experiment experiment, boolean isRepositoryDirty) {
         Path file = located(experiment.file());
         SortedSet<Path> all = new TreeSet<>(List.of(file));
         SortedSet<Path> unbuilt = new TreeSet<>(List.of(file));

@@ -5,10 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.needs.Need;
-import dev.glomers.bench.session.output.StoreDetail;
 import dev.glomers.runner.archive.RunInputs;
-import dev.glomers.runner.engine.EmbeddedEngine;
-import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.ExperimentFiles;
 import dev.glomers.runner.experiment.ExperimentReader;
 import dev.glomers.runner.experiment.Git;
@@ -38,10 +35,8 @@ final class InputFilesTest {
         Path bundled = folder.resolve("bundled");
         ExperimentReader.ReadResult result = new ExperimentReader(new ExperimentFiles(bundled))
                 .read(file, "question: Does it echo?\nworkload: echo\nnode: " + node + "\n");
-        try (Engine engine = new EmbeddedEngine(StoreDetail.ALL)) {
-            return new InputFiles(bundled, Optional.empty(), false)
-                    .of(((ExperimentReader.ReadResult.Accepted) result).experiment(), engine, false);
-        }
+        return new InputFiles(bundled, Optional.empty(), false)
+                .of(((ExperimentReader.ReadResult.Accepted) result).experiment(), false);
     }
 
     private static Path script(Path file) throws IOException {

@@ -131,7 +131,7 @@ record NewRun(
         provenance.putAll(chosen.engine().provenance());
         chosen.supported().skipped().ifPresent(skipped -> provenance.put(SupportedCells.FACT, skipped));
         boolean isDirty = "true".equals(provenance.get("git-dirty"));
-        RunInputs inputs = home.inputFiles().of(experiment, chosen.engine(), isDirty);
+        RunInputs inputs = home.inputFiles().of(experiment, isDirty);
         provenance.putAll(inputs.facts());
         if (home.isImage()) {
             ImageCommit.in(home.folder(), home.checkout().jars().values())
