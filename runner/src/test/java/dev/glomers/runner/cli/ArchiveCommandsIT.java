@@ -86,6 +86,50 @@ final class ArchiveCommandsIT {
     }
 
     @Test
+    void aRunGetsALabelAndANoteAfterwardsAndLosesThemAgain() throws IOException {
+        Path run = run("trial", SampleCells.cell("a"));
+        Path newer = run("trial", SampleCells.cell("b"));
+        String manifest = Files.readString(run.resolve("run.json"));
+        String note = "=1+1 <b>350 ms</b>\n'it' \u001b[31mholds";
+        String words = "select label, note from runs where label is not null or note is not null";
+        String none = glomers("query", words, "--format=json").out();
+
+        assertEquals(0, glomers("report", run.toString(), "--label=first").exitCode());
+        assertEquals(0, glomers("report", "first", "--note=" + note).exitCode());
+        assertEquals(0, glomers("report", "first", "--label=chosen").exitCode());
+        assertEquals(0, glomers("report", "chosen").exitCode());
+
+        assertEquals(ExitCode.BAD_INPUT.code(), glomers("show", "first").exitCode());
+        String shown = glomers("show", "chosen").out();
+        assertTrue(shown.contains("=1+1 <b>350 ms</b> 'it'") && !shown.contains("\u001b"), shown);
+        assertFalse(Files.readString(run.resolve("report.html")).contains("<b>350"));
+        JsonNode row = new JsonMapper().readTree(glomers("query", words, "--format=json").out());
+        assertEquals(List.of("chosen", note), row.get(0).valueStream().map(JsonNode::asString).toList());
+        JsonNode json = new JsonMapper().readTree(glomers("show", "chosen", "--format=json").out());
+        assertEquals(note, json.get("note").asString());
+        String csv = glomers("query", "--format=csv").out();
+        assertTrue(csv.contains(",chosen,") && csv.contains("'=1+1 <b>350 ms</b>"), csv);
+
+        assertEquals("", glomers("report", newer.toString(), "--label=chosen").err());
+        assertTrue(glomers("report", run.toString(), "--label=chosen").err().contains("stands for " + newer));
+
+        glomers("report", newer.toString(), "--label=");
+        glomers("report", "chosen", "--label=", "--note", "");
+        assertEquals(manifest, Files.readString(run.resolve("run.json")));
+        assertEquals(none, glomers("query", words, "--format=json").out());
+    }
+
+    @Test
+    void aRunThatIsBeingWrittenGetsNoNoteWhichItsWriterWouldUndo() {
+        RunWriter writer = archive().startRun(SampleRuns.manifest("trial", "?", List.of()));
+        Said said = glomers("report", "trial", "--note=early");
+        writer.release();
+
+        assertTrue(said.exitCode() != 0 && said.err().contains("is being written"), said::toString);
+        assertFalse(Archive.manifest(writer.directory()).provenance().containsKey("note"));
+    }
+
+    @Test
     void programsAreGivenTheSameAsJson() {
         Path run = run("trial", SampleCells.cell("a"), SampleCells.cell("b"));
         JsonNode listed =

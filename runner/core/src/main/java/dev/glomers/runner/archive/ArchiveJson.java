@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
@@ -136,6 +137,15 @@ final class ArchiveJson {
             return WITH_EXACT_PATHS.contains(key) ? masked : paths.shorten(masked);
         });
         return PrivateFiles.redact(file, tree, paths);
+    }
+
+    /** Changes a file that can be read. It keeps the format of the release that wrote it, and its raw file stays valid. */
+    static void edit(Path file, Consumer<ObjectNode> change) {
+        ArchiveException.writing(file, () -> {
+            ObjectNode content = (ObjectNode) MAPPER.readTree(Input.bytes(file));
+            change.accept(content);
+            AtomicFile.writeDurably(file, WRITER.writeValueAsString(content) + "\n");
+        });
     }
 
     /** A line of a file that has a record on each. */

@@ -67,7 +67,9 @@ public final class CellTable {
                             .flatMap(Commit::isDirty)
                             .map(String::valueOf)
                             .orElse(null)),
-            new Column("question", (run, cell) -> run.question()));
+            new Column("question", (run, cell) -> run.question()),
+            new Column("run-label", (run, cell) -> Annotation.LABEL.in(run.provenance())),
+            new Column("run-note", (run, cell) -> Annotation.NOTE.in(run.provenance())));
 
     /** The columns of {@code cells.csv} that are not parameters. */
     static final Set<String> OURS = Collections.unmodifiableSortedSet(new CellTable(List.of(), List.of())
@@ -146,6 +148,8 @@ public final class CellTable {
                 .put("experiment", run.experiment())
                 .put("runId", run.runId())
                 .put("question", run.question())
+                .put("runLabel", run.provenance().get(Annotation.LABEL.label()))
+                .put("runNote", run.provenance().get(Annotation.NOTE.label()))
                 .put("gitCommit", commit.map(Commit::hash).orElse(null))
                 .put(
                         "gitDirty",

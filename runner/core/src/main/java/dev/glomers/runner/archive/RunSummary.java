@@ -41,6 +41,16 @@ public record RunSummary(
         provenance = Collections.unmodifiableSortedMap(new TreeMap<>(provenance));
     }
 
+    /** Empty if the user has given none. */
+    public String label() {
+        return Annotation.LABEL.in(provenance);
+    }
+
+    /** Empty if the user has written none. It may have several lines. */
+    public String note() {
+        return Annotation.NOTE.in(provenance);
+    }
+
     /** Does without Jackson's object mapper, which takes longer to start than a command that only lists runs. */
     public static RunSummary read(Path runDir) {
         try {

@@ -75,6 +75,8 @@ public final class ArchiveAsJson {
                 .put("folder", directory.toString())
                 .put("experiment", run.experiment())
                 .put("runId", run.runId())
+                .put("label", run.label().isEmpty() ? null : run.label())
+                .put("note", run.note().isEmpty() ? null : run.note())
                 .put("engine", run.engine())
                 .put("harness", run.harness())
                 .put("gitCommit", commit.map(Commit::hash).orElse(null))

@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.common;
 
+import dev.glomers.runner.archive.Annotation;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.IfReadable;
@@ -43,14 +44,18 @@ public final class ArchiveOption {
      * a label.
      */
     public Path run(String name) {
+        return findRun(name).orElseThrow(() -> unknown(name));
+    }
+
+    /** The same; empty if no run has this name. */
+    public Optional<Path> findRun(String name) {
         return Stream.of(Path.of(name), directory.resolve(name))
                 .filter(ArchiveOption::isRun)
                 .findFirst()
                 .or(() -> open().runsOf(name).stream().findFirst())
                 .or(() -> open().runs().stream()
                         .filter(run -> hasLabel(run, name))
-                        .findFirst())
-                .orElseThrow(() -> unknown(name));
+                        .findFirst());
     }
 
     /** As {@link #run}, but the name may also be that of a hunt. An experiment stands for whichever began last. */
@@ -64,7 +69,7 @@ public final class ArchiveOption {
 
     private static boolean hasLabel(Path run, String label) {
         return IfReadable.get(() -> Archive.manifest(run).provenance())
-                .filter(provenance -> label.equals(provenance.get("label")))
+                .filter(provenance -> label.equals(provenance.get(Annotation.LABEL.label())))
                 .isPresent();
     }
 

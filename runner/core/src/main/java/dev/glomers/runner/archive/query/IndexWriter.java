@@ -235,7 +235,9 @@ final class IndexWriter {
                 table.count(Outcome.UNFINISHED),
                 table.met(),
                 table.count("grade", "missed"),
-                table.count("status", "not-run"));
+                table.count("status", "not-run"),
+                summary.label().isEmpty() ? null : summary.label(),
+                summary.note().isEmpty() ? null : summary.note());
     }
 
     /** Finds the indexes of the values in the rows of a run, by column of the index. Adds columns for new parameters. */

@@ -2,6 +2,7 @@ package dev.glomers.runner.report.format;
 
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.runner.archive.Ancestry;
+import dev.glomers.runner.archive.Annotation;
 import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.runner.archive.HarnessKind;
 import dev.glomers.runner.archive.RunInputs;
@@ -82,7 +83,7 @@ public final class ProvenanceLines {
 
     /** The user's own words for a run, in quotes; empty if there are none. */
     public static String label(SortedMap<String, String> provenance) {
-        String label = provenance.getOrDefault("label", "");
+        String label = Annotation.LABEL.in(provenance);
         return label.isEmpty() ? "" : '"' + label + '"';
     }
 
@@ -93,6 +94,10 @@ public final class ProvenanceLines {
     /** Facts by name, the most important first. */
     public static Map<String, String> of(RunManifest manifest) {
         Map<String, String> facts = new LinkedHashMap<>();
+        for (Annotation annotation : Annotation.values()) {
+            facts.put(annotation.label(), annotation.in(manifest.provenance()));
+        }
+        facts.values().removeIf(String::isEmpty);
         facts.put("harness", HarnessKind.shown(manifest.harness()));
         String engine = EngineNames.shown(manifest.engine(), manifest.harness());
         String place = EngineNames.place(manifest.engine())

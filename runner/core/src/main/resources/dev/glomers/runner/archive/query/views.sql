@@ -5,7 +5,7 @@ drop view if exists runs;
 drop view if exists faults;
 -- A row for each planned test of each run.
 --
--- - `experiment`, `run_id`, `run_started`, `engine` and `harness` describe the run, as in the table `runs`.
+-- - `experiment`, `run_id`, `run_started`, `run_label`, `engine` and `harness` describe the run, as in the table `runs`.
 -- - `git_commit` is the commit of the test's node, or null if that node is in no repository. For example nodes and
 --   services, it is the commit of the experiment's file.
 -- - `cell` is the id of the test, and `name` is the name of its case.
@@ -21,7 +21,8 @@ drop view if exists faults;
 -- - `reused_from` names the run in which an unchanged test took place. To count each test once, ask that it is null.
 create view cells as select run.experiment, run.run_id, run.started as run_started, run.engine, run.harness,
     cell.git_commit, cell.cell, cell.name, cell.outcome, cell.status, cell.grade, cell.missed$parameters$metrics,
-    cell.seed, cell.exit_code, cell.started, cell.duration_s, cell.explanation, cell.warnings, cell.maelstrom_verdict, cell.reused_from
+    cell.seed, cell.exit_code, cell.started, cell.duration_s, cell.explanation, cell.warnings, cell.maelstrom_verdict, cell.reused_from,
+    run.label as run_label
     from cell cross join run on run.run = cell.key;
 -- A row for each run.
 --
@@ -35,8 +36,9 @@ create view cells as select run.experiment, run.run_id, run.started as run_start
 -- - `cells` counts all tests. `passed`, `failed`, `undecided` and `unfinished` count the tests with these outcomes.
 -- - `met` counts the passed tests that have expectations, `missed` the tests with that grade, and `not_run` those that
 --   did not run.
+-- - `label` and `note` are your own words for the run, or null. `glomers report` sets them.
 create view runs as select experiment, run_id, folder, question, engine, harness, git_commit, git_dirty, seed, started,
-    ended, duration_s, cells, passed, failed, undecided, unfinished, met, missed, not_run from run;
+    ended, duration_s, cells, passed, failed, undecided, unfinished, met, missed, not_run, label, note from run;
 
 -- A row for each kind of fault that struck in each test.
 --
