@@ -39,6 +39,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -103,7 +104,7 @@ public final class CompareCommand extends ArchiveCommand {
             paramLabel = "NAME",
             split = ",",
             description = "Compare these metrics, as in `--metric msgs-per-op,stable-latency.p50`. Default:"
-                    + " throughput, outages, success rates, messages per op, latencies, and lost or duplicated values.")
+                    + " those that the experiment reports, and throughput, outages, success rates, messages per op, latencies, and lost or duplicated values.")
     private List<String> metrics = new ArrayList<>();
 
     @Option(
@@ -224,7 +225,7 @@ public final class CompareCommand extends ArchiveCommand {
             err().println("The run is the baseline itself, so nothing was compared. Run the experiment again first.");
             return ExitCode.NOT_JUDGED;
         }
-        return report.isComplete() ? ExitCode.MET : ExitCode.NOT_JUDGED;
+        return report.verdict() == ComparisonReport.Verdict.PASSED ? ExitCode.MET : ExitCode.NOT_JUDGED;
     }
 
     private int mostRepeats() {
@@ -278,7 +279,7 @@ public final class CompareCommand extends ArchiveCommand {
                             + ", or another flag\n    expected a run on Maelstrom, a run on the simulator, and at most --output");
         }
         // The number of operations shows whether the engines' clients keep the same pace.
-        List<Metric> compared = new ArrayList<>(ComparisonReport.USUAL_METRICS);
+        List<Metric> compared = new ArrayList<>(Metric.key());
         compared.add(Metric.OPS);
         ComparisonReport report = compare(compared, OptionalDouble.empty());
         RunManifest first = report.baseRun().manifest();
@@ -299,7 +300,8 @@ public final class CompareCommand extends ArchiveCommand {
         }
     }
 
-    private ComparisonReport compare(List<Metric> compared, OptionalDouble limit) {
+    /** @param named empty for the usual metrics */
+    private ComparisonReport compare(List<Metric> named, OptionalDouble limit) {
         List<Path> directories =
                 new ArrayList<>(names.stream().map(archive::run).toList());
         if (baseline == null && directories.size() < 2) {
@@ -308,7 +310,10 @@ public final class CompareCommand extends ArchiveCommand {
         Path base = baseline == null ? directories.remove(0) : baseline(directories.get(0), baseline);
         String baseName = baseline == null ? "base" : "baseline " + baseline;
         List<Run> runs = directories.stream().map(Archive::read).toList();
-        ComparisonReport report = ComparisonReport.of(Archive.read(base), baseName, runs, compared, limit);
+        Run baseRun = Archive.read(base);
+        List<Run> all = Stream.concat(Stream.of(baseRun), runs.stream()).toList();
+        List<Metric> compared = named.isEmpty() ? ComparisonReport.metricsOf(all) : named;
+        ComparisonReport report = ComparisonReport.of(baseRun, baseName, runs, compared, limit);
         if (report.cellsInCommon() == 0) {
             throw new UserError(
                     "RUN: found runs that have no test in common\n    expected runs of the same experiment, or"
@@ -334,7 +339,7 @@ public final class CompareCommand extends ArchiveCommand {
     }
 
     private List<Metric> metrics() {
-        return metrics.isEmpty() ? ComparisonReport.USUAL_METRICS : ComparisonOption.metricsNamed(metrics);
+        return metrics.isEmpty() ? List.of() : ComparisonOption.metricsNamed(metrics);
     }
 
     private Format format() {

@@ -3,6 +3,7 @@ package dev.glomers.runner.report.compare;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.cli.Main;
 import dev.glomers.runner.report.effects.Variant;
@@ -162,6 +163,6 @@ public final class Calibration {
     private ComparisonReport gate(List<CellRecord> before, List<CellRecord> after) {
         Run base = new Run(pool.directory(), pool.manifest(), before);
         Run run = new Run(pool.directory(), pool.manifest(), after);
-        return ComparisonReport.of(base, "base", List.of(run), ComparisonReport.USUAL_METRICS, OptionalDouble.of(0.05));
+        return ComparisonReport.of(base, "base", List.of(run), Metric.key(), OptionalDouble.of(0.05));
     }
 }

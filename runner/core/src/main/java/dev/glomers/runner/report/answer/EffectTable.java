@@ -19,7 +19,6 @@ import dev.glomers.runner.report.effects.MeanScale;
 import dev.glomers.runner.report.effects.MetricChange;
 import dev.glomers.runner.report.effects.Variant;
 import dev.glomers.runner.report.format.Axes;
-import dev.glomers.runner.support.statistics.Estimate;
 import dev.glomers.runner.support.statistics.Interval;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -47,11 +46,6 @@ public final class EffectTable {
         static Effect of(Comparison comparison, int level, String where) {
             List<Contrast> settings = comparison.factorial().contrasts(0, level);
             return new Effect(comparison, level, where, ChangeRule.USUAL.judge(comparison.metric(), settings));
-        }
-
-        boolean hasGeometricMeans() {
-            return ChangeRule.hasGeometricMeans(
-                    change.metric(), comparison.factorial().contrasts(0, level));
         }
 
         String value(int ofLevel) {
@@ -123,7 +117,6 @@ public final class EffectTable {
 
     private static Map<String, @Nullable Object> row(RunManifest manifest, String variant, Effect effect) {
         MetricChange change = effect.change();
-        Optional<Estimate> estimate = change.uncertainty().flatMap(MetricChange.Uncertainty::estimate);
         Map<String, @Nullable Object> row = new LinkedHashMap<>();
         row.put("experiment", manifest.experiment());
         row.put("run-id", manifest.runId());
@@ -140,17 +133,17 @@ public final class EffectTable {
         Optional<Interval> interval = change.ratioInterval();
         row.put("ratio:low", rounded(interval.map(Interval::low).orElse(Double.NaN)));
         row.put("ratio:high", rounded(interval.map(Interval::high).orElse(Double.NaN)));
-        row.put("p-value", rounded(estimate.map(EffectTable::pValue).orElse(Double.NaN)));
-        row.put("evidence", !change.isClear() ? "none" : estimate.isPresent() ? "clear" : "consistent");
+        row.put("p-value", rounded(change.uncertainty().map(EffectTable::pValue).orElse(Double.NaN)));
+        row.put("evidence", change.isClear() ? "clear" : "none");
         row.put("difference:low", rounded(change.interval().map(Interval::low).orElse(Double.NaN)));
         row.put("difference:high", rounded(change.interval().map(Interval::high).orElse(Double.NaN)));
-        row.put("kind-of-mean", effect.hasGeometricMeans() ? "geometric" : "arithmetic");
+        row.put("kind-of-mean", "arithmetic");
         return row;
     }
 
     /** With at most six decimals, because a CSV number has no exponent. */
-    private static double pValue(Estimate estimate) {
-        return Math.rint(estimate.pValue() * 1e6) / 1e6;
+    private static double pValue(MetricChange.Uncertainty uncertainty) {
+        return Math.rint(uncertainty.pValue() * 1e6) / 1e6;
     }
 
     private static @Nullable Double rounded(double measurement) {

@@ -1,21 +1,36 @@
 package dev.glomers.runner.report.compare;
 
+import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.report.Assets;
+import dev.glomers.runner.report.effects.ReportedMetrics;
 import dev.glomers.runner.report.format.Markdown;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /** Compares runs with a base run, which it calls {@code base} or {@code baseline release-1}. */
 public record ComparisonReport(
         Run baseRun, String baseName, List<RunComparison> runs, List<Metric> metrics, OptionalDouble threshold) {
-    /** The metrics that are compared if the user names none. */
     public static final List<Metric> USUAL_METRICS = Metric.key();
+
+    /** What a gate makes of a comparison. */
+    public enum Verdict {
+        PASSED,
+        FAILED,
+        /** A change beyond the threshold may be chance, or something could not be judged. */
+        UNDECIDED
+    }
+
+    /** The configurations of one run in which more seeds could decide something. */
+    public record Undecided(Run run, List<CellGroup> groups) {}
 
     public enum Format {
         TEXT,
@@ -25,6 +40,11 @@ public record ComparisonReport(
         CSV,
         /** The same rows as an array of objects. */
         JSON
+    }
+
+    /** The metrics that are compared if the user names none: those that the experiments report, and then the key ones. */
+    public static List<Metric> metricsOf(List<Run> runs) {
+        return ReportedMetrics.withKey(runs);
     }
 
     /** @param threshold the share by which a metric may get worse, 0.05 for 5 %; empty if nothing is to fail */
@@ -55,8 +75,31 @@ public record ComparisonReport(
                 .toList();
     }
 
+    /** A gate never passes for lack of evidence. */
+    public Verdict verdict() {
+        if (regressions() > 0) {
+            return Verdict.FAILED;
+        }
+        boolean isOpen = runs.stream().anyMatch(run -> !run.possibleRegressions().isEmpty());
+        return isOpen || !isComplete() ? Verdict.UNDECIDED : Verdict.PASSED;
+    }
+
+    /** The base comes first: its node is the one that may be gone, and then the other runs need no more repeats. */
+    public List<Undecided> undecided() {
+        Map<Run, Set<CellGroup>> sides = new LinkedHashMap<>();
+        for (RunComparison run : runs) {
+            for (CellComparison cell : run.undecidedCells()) {
+                sides.computeIfAbsent(run.base(), any -> new LinkedHashSet<>()).add(cell.base());
+                sides.computeIfAbsent(run.run(), any -> new LinkedHashSet<>()).add(cell.other());
+            }
+        }
+        return sides.entrySet().stream()
+                .map(side -> new Undecided(side.getKey(), List.copyOf(side.getValue())))
+                .toList();
+    }
+
     /** Whether every test that the runs have planned, and every metric that the user has named, could be compared. */
-    public boolean isComplete() {
+    boolean isComplete() {
         return runs.stream().allMatch(run -> Omissions.of(run, metrics).gaps().isEmpty());
     }
 

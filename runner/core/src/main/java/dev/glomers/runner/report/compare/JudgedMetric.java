@@ -19,8 +19,6 @@ record JudgedMetric(String where, List<Delta> deltas, MetricChange change, Judge
     static final Comparator<JudgedMetric> BY_IMPORTANCE =
             comparing(JudgedMetric::judgement).thenComparing(it -> -it.change().size());
 
-    private static final double CUSTOMARY_ERROR_RATE = 0.05;
-
     /** @param deltas a single one, or several that are all comparable */
     static JudgedMetric of(String where, List<Delta> deltas, ChangeRule rule, Criteria criteria) {
         Delta first = deltas.get(0);
@@ -43,17 +41,19 @@ record JudgedMetric(String where, List<Delta> deltas, MetricChange change, Judge
         return deltas.get(0).cell();
     }
 
-    /** Whether an undecided change would matter, and has no repeats, or is twofold, or has narrowly missed the rule. */
+    /** Whether the difference would matter, but may be chance. */
     boolean isSuspect() {
-        return judgement == Judgement.UNDECIDED
-                && change.exceedsThreshold()
-                && (change.repeats() < ChangeRule.FEWEST_REPEATS
-                        || larger() >= 2 * smaller()
-                        || change.uncertainty()
-                                .filter(any -> !metric().isUsuallyZero())
-                                .flatMap(MetricChange.Uncertainty::estimate)
-                                .filter(noise -> noise.pValue() < CUSTOMARY_ERROR_RATE)
-                                .isPresent());
+        return judgement == Judgement.UNDECIDED && change.exceedsThreshold();
+    }
+
+    /** Whether the mean is worse by more than the threshold, but that may be chance. */
+    boolean seemsWorse() {
+        return judgement == Judgement.UNDECIDED && change.seemsWorse();
+    }
+
+    /** Whether more seeds could show a regression. */
+    boolean mayBeWorse() {
+        return judgement == Judgement.UNDECIDED && change.mayBeWorse();
     }
 
     double smaller() {
@@ -66,14 +66,12 @@ record JudgedMetric(String where, List<Delta> deltas, MetricChange change, Judge
 
     Difference row() {
         String interval = change.intervalText();
-        String remark = interval.isEmpty() ? "" : change.rule().intervalName() + " " + interval;
+        String remark = interval.isEmpty() ? "" : ChangeRule.INTERVAL_NAME + " " + interval;
         String before = Numbers.mean(metric(), change.before());
-        boolean isGeometric = ChangeRule.hasGeometricMeans(
-                metric(), deltas.stream().map(Delta::samples).toList());
         return new Difference(
                 judgement,
                 metric().words(),
-                where + (isGeometric ? " (geometric mean)" : ""),
+                where,
                 before,
                 Numbers.mean(metric(), change.after()),
                 change.ratioText(),

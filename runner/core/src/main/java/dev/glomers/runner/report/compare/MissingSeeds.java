@@ -6,6 +6,7 @@ import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.RunInputs;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunRequest;
+import dev.glomers.runner.report.effects.ReportedMetrics;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
@@ -54,7 +55,7 @@ record MissingSeeds(String text, List<String> command) {
             command.addAll(List.of("--max-repeats", Integer.toString(limit)));
         }
         run.criteria().threshold().ifPresent(share -> command.addAll(List.of("--threshold", percent(share))));
-        if (!metrics.equals(ComparisonReport.USUAL_METRICS)) {
+        if (!metrics.equals(ReportedMetrics.withKey(List.of(run.base(), run.run())))) {
             command.addAll(
                     List.of("--metric", metrics.stream().map(Metric::label).collect(joining(","))));
         }

@@ -2,11 +2,8 @@ package dev.glomers.runner.report.compare;
 
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.Run;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import dev.glomers.runner.report.effects.ChangeRule;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -15,11 +12,9 @@ import java.util.Optional;
  */
 public final class MoreSeeds {
     /** The limit of a group's repeats, unless the user names another. */
-    public static final int USUAL_LIMIT = 128;
-    /** This limit takes nine looks after the first. */
-    public static final int HIGHEST_LIMIT = 2048;
+    public static final int USUAL_LIMIT = ChangeRule.MOST_REPEATS;
 
-    private static final int FIRST_LOOK = 8;
+    public static final int HIGHEST_LIMIT = 2048;
 
     private MoreSeeds() {}
 
@@ -33,12 +28,11 @@ public final class MoreSeeds {
     public static ComparisonReport untilDecided(ComparisonReport first, int limit, Source source)
             throws InterruptedException {
         ComparisonReport report = first;
-        for (int look = FIRST_LOOK; ; look *= 2) {
+        for (int look = ChangeRule.FEWEST_REPEATS; ; look = ChangeRule.nextLook(look)) {
             int repeats = Math.min(look, limit);
-            for (Undecided side : undecided(report)) {
+            for (ComparisonReport.Undecided side : report.undecided()) {
                 List<CellGroup> lacking = side.groups().stream()
                         .filter(group -> started(group) < repeats)
-                        .distinct()
                         .toList();
                 if (!lacking.isEmpty()) {
                     Optional<Run> grown = source.extend(side.run(), lacking, repeats);
@@ -58,23 +52,5 @@ public final class MoreSeeds {
     public static int started(CellGroup group) {
         return (int)
                 group.cells().stream().filter(it -> it.status().isStarted()).count();
-    }
-
-    private record Undecided(Run run, List<CellGroup> groups) {}
-
-    /** The base comes first: its node is the one that may be gone, and then the other runs need no more repeats. */
-    private static List<Undecided> undecided(ComparisonReport report) {
-        Map<Path, Undecided> sides = new LinkedHashMap<>();
-        for (RunComparison runs : report.runs()) {
-            for (CellComparison cell : runs.undecidedCells()) {
-                side(sides, runs.base()).groups().add(cell.base());
-                side(sides, runs.run()).groups().add(cell.other());
-            }
-        }
-        return List.copyOf(sides.values());
-    }
-
-    private static Undecided side(Map<Path, Undecided> sides, Run run) {
-        return sides.computeIfAbsent(run.directory(), any -> new Undecided(run, new ArrayList<>()));
     }
 }

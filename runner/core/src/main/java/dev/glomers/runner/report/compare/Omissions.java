@@ -8,6 +8,7 @@ import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.Reuse;
 import dev.glomers.runner.archive.Run;
+import dev.glomers.runner.report.effects.ReportedMetrics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -29,8 +30,8 @@ record Omissions(List<String> gaps, List<String> remarks) {
         add(gaps, "Results are missing, because tests are unfinished or undecided:  ", untested);
         if (run.deltas().noneMatch(Delta::isComparable)) {
             gaps.add("No metric could be compared.");
-        } else if (!metrics.equals(ComparisonReport.USUAL_METRICS)) {
-            add(gaps, "Not comparable in any test: ", neverCompared(run, metrics));
+        } else {
+            add(gaps, "Not comparable in any test: ", neverCompared(run, askedFor(run, metrics)));
         }
         add(remarks, "Measured only in the base: ", vanished(run, metrics));
         add(remarks, "Not compared, because only the base has them: ", run.onlyInBase());
@@ -81,6 +82,20 @@ record Omissions(List<String> gaps, List<String> remarks) {
 
     private static long unjudged(List<CellRecord> tests) {
         return tests.stream().filter(test -> !test.wasJudged()).count();
+    }
+
+    /** The metrics that the user has named, or else those that the experiment reports and one of the runs has measured. */
+    private static List<Metric> askedFor(RunComparison run, List<Metric> metrics) {
+        List<Run> both = List.of(run.base(), run.run());
+        if (!metrics.containsAll(Metric.key())) {
+            return metrics;
+        }
+        return ReportedMetrics.of(both).stream()
+                .filter(metrics::contains)
+                .filter(metric -> run.cells().stream()
+                        .anyMatch(cell -> !cell.base().figures(metric).isEmpty()
+                                || !cell.other().figures(metric).isEmpty()))
+                .toList();
     }
 
     private static List<String> neverCompared(RunComparison run, List<Metric> metrics) {

@@ -146,15 +146,41 @@ public record RunComparison(
         return judgements().filter(judgement::equals).count();
     }
 
-    /** The cells in which more seeds could decide something. */
+    /** The cells in which more seeds could decide something. With a threshold, only a regression is of interest. */
     List<CellComparison> undecidedCells() {
-        Stream<CellComparison> ofMetrics = findings()
-                .filter(it -> it.judgement().needsMoreSeeds())
-                .flatMap(it -> it.deltas().stream())
-                .map(Delta::cell);
+        boolean isGate = criteria.threshold().isPresent();
+        if (isGate && count(Judgement.REGRESSION) > 0) {
+            return List.of();
+        }
+        Stream<JudgedMetric> undecided = isGate
+                ? settings().filter(JudgedMetric::mayBeWorse)
+                : findings().filter(it -> it.judgement().needsMoreSeeds());
+        Stream<CellComparison> ofMetrics =
+                undecided.flatMap(it -> it.deltas().stream()).map(Delta::cell);
         return Stream.concat(cells.stream().filter(cell -> judgement(cell).needsMoreSeeds()), ofMetrics)
                 .distinct()
                 .toList();
+    }
+
+    /**
+     * The pass rates and metrics of single configurations that are worse by more than the threshold, although that may be
+     * chance. No gate passes with one. Empty without a threshold.
+     */
+    List<Difference> possibleRegressions() {
+        if (criteria.threshold().isEmpty()) {
+            return List.of();
+        }
+        double least = 1 - criteria.threshold().getAsDouble();
+        Stream<Difference> verdicts = cells.stream()
+                .filter(cell -> judgement(cell) == Judgement.UNDECIDED)
+                .filter(cell -> cell.other().passRate().fraction()
+                        < least * cell.base().passRate().fraction())
+                .map(cell -> Difference.ofVerdict(this, cell));
+        Stream<Difference> metrics = settings()
+                .filter(JudgedMetric::seemsWorse)
+                .sorted(JudgedMetric.BY_IMPORTANCE)
+                .map(JudgedMetric::row);
+        return Stream.concat(verdicts, metrics).toList();
     }
 
     /** Whether this judgement makes the exit code 1. A failure is real even if the base only escaped it by chance. */

@@ -2,7 +2,7 @@ package dev.glomers.runner.report.compare;
 
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.effects.ChangeRule;
-import dev.glomers.runner.report.effects.Contrast;
+import dev.glomers.runner.report.effects.MetricChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,19 +24,14 @@ record ScopeChange(Scope scope, Optional<JudgedMetric> overall, List<JudgedMetri
             return repeated.isEmpty() ? measured : repeated;
         }
 
-        /** Only such a mean can raise an alarm. */
-        boolean exceedsThreshold(ChangeRule rule) {
-            List<Contrast> samples = averaged().stream().map(Delta::samples).toList();
-            return !samples.isEmpty()
-                    && rule.judge(deltas.get(0).metric(), samples).exceedsThreshold();
-        }
-
+        /** Those of the settings, and that of their mean. */
         long differences() {
-            return deltas.stream().filter(Delta::differs).count();
+            long settings = deltas.stream().filter(Delta::differs).count();
+            return settings > 1 ? settings + 1 : settings;
         }
     }
 
-    /** The means of all scopes share one risk of a false alarm, and the many single settings share another. */
+    /** All differences of a comparison share one risk of a false alarm. */
     static List<ScopeChange> of(
             List<CellComparison> cells, List<Metric> metrics, Comparability runs, Criteria criteria) {
         List<Unjudged> all = new ArrayList<>();
@@ -46,17 +41,13 @@ record ScopeChange(Scope scope, Optional<JudgedMetric> overall, List<JudgedMetri
                 all.add(new Unjudged(scope, deltas.toList()));
             }
         }
-        ChangeRule ofScopes = criteria.among(all.stream()
-                .filter(it -> it.exceedsThreshold(criteria.among(1)))
-                .count());
-        ChangeRule ofSettings =
+        ChangeRule rule =
                 criteria.among(all.stream().mapToLong(Unjudged::differences).sum());
-        return all.stream().map(it -> judge(it, ofScopes, ofSettings, criteria)).toList();
+        return all.stream().map(it -> judge(it, rule, criteria)).toList();
     }
 
-    private static ScopeChange judge(Unjudged metric, ChangeRule ofScopes, ChangeRule ofSettings, Criteria criteria) {
+    private static ScopeChange judge(Unjudged metric, ChangeRule rule, Criteria criteria) {
         Scope scope = metric.scope();
-        ChangeRule rule = scope.hasSeveralSettings() ? ofSettings : ofScopes;
         List<JudgedMetric> settings = metric.deltas().stream()
                 .map(delta -> JudgedMetric.of(delta.cell().cell(), List.of(delta), rule, criteria))
                 .toList();
@@ -66,7 +57,7 @@ record ScopeChange(Scope scope, Optional<JudgedMetric> overall, List<JudgedMetri
         List<Delta> measured = metric.averaged();
         Optional<JudgedMetric> overall = measured.isEmpty()
                 ? Optional.empty()
-                : Optional.of(JudgedMetric.of(scope.label(), measured, ofScopes, criteria));
+                : Optional.of(JudgedMetric.of(scope.label(), measured, rule, criteria));
         return new ScopeChange(scope, overall, settings);
     }
 
@@ -81,9 +72,9 @@ record ScopeChange(Scope scope, Optional<JudgedMetric> overall, List<JudgedMetri
         if (setting.change().isClear()) {
             return setting.change().outcome() != mean.change().outcome();
         }
-        boolean seemsHarmless = !mean.change().isClear() && mean.judgement() != Judgement.UNDECIDED;
-        return seemsHarmless
-                && setting.judgement() == Judgement.UNDECIDED
-                && setting.change().exceedsThreshold();
+        if (setting.seemsWorse()) {
+            return !mean.seemsWorse() && mean.change().outcome() != MetricChange.Outcome.WORSE;
+        }
+        return setting.isSuspect() && mean.change().isAboutTheSame();
     }
 }

@@ -1,7 +1,6 @@
 package dev.glomers.runner.report.effects;
 
 import dev.glomers.runner.support.statistics.Estimate;
-import dev.glomers.runner.support.statistics.Interval;
 import dev.glomers.runner.support.statistics.RepeatedMeasures;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
@@ -58,22 +57,9 @@ public record Factorial(MeanScale scale, List<List<Sample>> samples) {
 
     /** The main effect of going from one level to each level, as one of so many comparisons of a finding. */
     public List<MetricChange> effects(int from, int comparisons) {
-        List<SortedMap<String, Double>> byLevel = byLevelAndSeed(haveSameSeeds());
-        Optional<RepeatedMeasures> error = error(byLevel, unseenNoise());
-        int repeats = sharedSeeds(byLevel).size();
-        double before = mean(from);
-        List<MetricChange> effects = new ArrayList<>();
-        for (int to = 0; to < samples.size(); to++) {
-            double after = mean(to);
-            Optional<MetricChange.Uncertainty> uncertainty = error.map(it -> {
-                Interval ends = it.estimate(scale.apply(after)).interval(ERROR_RATE / comparisons);
-                return new MetricChange.Uncertainty(
-                        new Interval(scale.invert(ends.low()) - before, scale.invert(ends.high()) - before),
-                        Optional.of(it.estimate(scale.apply(after) - scale.apply(before))));
-            });
-            effects.add(ChangeRule.USUAL.judge(scale.metric(), before, after, repeats, uncertainty));
-        }
-        return effects;
+        return IntStream.range(0, samples.size())
+                .mapToObj(to -> ChangeRule.USUAL.among(comparisons).judge(scale.metric(), contrasts(from, to)))
+                .toList();
     }
 
     /**
@@ -124,12 +110,6 @@ public record Factorial(MeanScale scale, List<List<Sample>> samples) {
                 .distinct()
                 .count();
         return 2 * seeds <= all().mapToLong(Sample::size).sum();
-    }
-
-    private List<SortedMap<String, Double>> byLevelAndSeed(boolean isPaired) {
-        return IntStream.range(0, samples.size())
-                .mapToObj(level -> bySeed(level, isPaired))
-                .toList();
     }
 
     /** How far each seed lies from the mean of a level. Deviations are not biased by a setting that lacks the seed. */

@@ -53,6 +53,6 @@ public record MeanScale(Metric metric, boolean isLogarithmic, double shift) {
 
     /** The standard deviation of that luck on this scale, for values of this size. */
     double unseenNoise(double size) {
-        return isLogarithmic ? UNSEEN_NOISE : Math.max(ChangeRule.USUAL.tolerance(metric, size), Float.MIN_NORMAL);
+        return isLogarithmic ? UNSEEN_NOISE : Math.max(ChangeRule.USUAL.negligible(metric, size, size), Float.MIN_NORMAL);
     }
 }

@@ -4,7 +4,6 @@ import dev.glomers.checkers.text.Rounding;
 import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.format.Numbers;
-import dev.glomers.runner.support.statistics.Estimate;
 import dev.glomers.runner.support.statistics.Interval;
 import java.util.List;
 import java.util.Optional;
@@ -35,9 +34,9 @@ public record MetricChange(
 
     /**
      * @param interval that of {@code after - before}
-     * @param estimate empty if the noise is wholly or partly assumed
+     * @param pValue of the paired t-test, without a correction for other differences
      */
-    public record Uncertainty(Interval interval, Optional<Estimate> estimate) {}
+    public record Uncertainty(Interval interval, double pValue) {}
 
     /** The confidence interval of {@code after - before}. */
     public Optional<Interval> interval() {
@@ -61,6 +60,28 @@ public record MetricChange(
         return outcome == Outcome.WORSE || outcome == Outcome.BETTER;
     }
 
+    public boolean isAboutTheSame() {
+        return outcome == Outcome.NEGLIGIBLE || outcome == Outcome.SAME;
+    }
+
+    public boolean isDecided() {
+        return outcome != Outcome.UNDECIDED;
+    }
+
+    /** Whether the difference is undecided, and the seeds do not rule out that it is worse by more than the threshold. */
+    public boolean mayBeWorse() {
+        return !isDecided()
+                && interval()
+                        .map(it -> metric.lessIsBetter() ? it.high() : -it.low())
+                        .map(worst -> worst > rule.negligible(metric, before, after))
+                        .orElse(true);
+    }
+
+    /** Whether the mean is worse by enough to matter, but that may be chance. */
+    public boolean seemsWorse() {
+        return isOpen() && isRise() == metric.lessIsBetter();
+    }
+
     /** Whether the difference would matter, but may be chance. */
     public boolean isOpen() {
         return outcome == Outcome.UNDECIDED && exceedsThreshold();
@@ -76,7 +97,7 @@ public record MetricChange(
 
     /** Whether the means differ by enough to matter, be it chance or not. */
     public boolean exceedsThreshold() {
-        return Math.abs(after - before) > rule.tolerance(metric, before);
+        return Math.abs(after - before) > rule.negligible(metric, before, after);
     }
 
     /** Not finite if the base is 0. */
@@ -102,11 +123,10 @@ public record MetricChange(
         return before > 0 && after >= 0 ? factor(ratio()) : "";
     }
 
-    /** {@code 1.22 to 2.4 ×}. Only the measured interval of a clear change informs, so any other is empty. */
+    /** {@code 1.22 to 2.4 ×}. Only the interval of a clear change informs, so any other is empty. */
     public String intervalText() {
         return ratioInterval()
-                .filter(any ->
-                        isClear() && uncertainty.flatMap(Uncertainty::estimate).isPresent())
+                .filter(any -> isClear())
                 .filter(it -> it.low() > 0 && !factor(it.low()).equals(factor(it.high())))
                 .map(it -> factor(it.low()).replace("×", "to ") + factor(it.high()))
                 .orElse("");

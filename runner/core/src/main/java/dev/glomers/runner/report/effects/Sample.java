@@ -5,48 +5,32 @@ import static java.util.stream.Collectors.groupingBy;
 
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
-import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.support.statistics.Estimate;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
-/**
- * What the repeats of one setting measured of one metric. A seed is one observation, however often it ran.
- *
- * @param fewestOps the number of ops in the shortest test; infinite if that is unknown
- */
-public record Sample(SortedMap<String, Double> bySeed, boolean hasFaults, double fewestOps) {
-    /** @param seed any name of its own for a test without a seed, which shares its luck with no other */
-    public record Observation(
-            String seed, double value, @Nullable Double ops) {}
-
-    /** Takes every test that has the metric, valid or not. */
+/** What the repeats of one setting measured of one metric. A seed is one observation, however often it ran. */
+public record Sample(SortedMap<String, Double> bySeed) {
+    /** Takes every test that has the metric, valid or not. A test without a seed shares its luck with no other. */
     public static Sample of(List<CellRecord> repeats, Metric metric) {
-        List<Observation> observations = new ArrayList<>();
-        for (CellRecord test : repeats) {
-            Double value = test.metric(metric);
-            if (value != null) {
-                observations.add(
-                        new Observation(Objects.toString(test.seed(), test.id()), value, test.metric(Metric.OPS)));
-            }
-        }
-        return of(observations, repeats.stream().anyMatch(test -> Axes.hasFaults(test.parameters())));
+        return new Sample(repeats.stream()
+                .filter(test -> test.metric(metric) != null)
+                .collect(groupingBy(
+                        test -> Objects.toString(test.seed(), test.id()),
+                        TreeMap::new,
+                        averagingDouble(test -> Objects.requireNonNull(test.metric(metric))))));
     }
 
-    public static Sample of(List<Observation> observations, boolean hasFaults) {
-        SortedMap<String, Double> bySeed = observations.stream()
-                .collect(groupingBy(Observation::seed, TreeMap::new, averagingDouble(Observation::value)));
-        double fewestOps = observations.stream()
-                .map(Observation::ops)
-                .filter(Objects::nonNull)
-                .reduce(Double.POSITIVE_INFINITY, Math::min);
-        return new Sample(bySeed, hasFaults, fewestOps);
+    /** The tests of one setting in several runs. */
+    public static Sample joined(List<Sample> samples) {
+        return new Sample(samples.stream()
+                .flatMap(sample -> sample.bySeed().entrySet().stream())
+                .collect(groupingBy(Map.Entry::getKey, TreeMap::new, averagingDouble(Map.Entry::getValue))));
     }
 
     /** The statistic that stands for these tests; empty if none of them has the metric. */
@@ -59,14 +43,14 @@ public record Sample(SortedMap<String, Double> bySeed, boolean hasFaults, double
         return bySeed.size();
     }
 
+    /** Every figure in a report is this arithmetic mean, or its {@link #mean(List) mean over settings}. */
     public double mean() {
         return Estimate.mean(bySeed.values());
     }
 
-    Sample logarithms() {
-        SortedMap<String, Double> logarithms = new TreeMap<>(bySeed);
-        logarithms.replaceAll((seed, value) -> StrictMath.log(value));
-        return new Sample(logarithms, hasFaults, fewestOps);
+    /** Each setting has the same weight, however many repeats it has. */
+    public static double mean(List<Sample> settings) {
+        return Estimate.mean(settings.stream().map(Sample::mean).toList());
     }
 
     public double min() {
@@ -83,6 +67,6 @@ public record Sample(SortedMap<String, Double> bySeed, boolean hasFaults, double
         shared.keySet().retainAll(other.bySeed.keySet());
         int fewer = Math.min(size(), other.size());
         boolean areEnough = 2 * shared.size() > fewer && shared.size() >= Math.min(fewer, ChangeRule.FEWEST_REPEATS);
-        return areEnough ? new Sample(shared, hasFaults, fewestOps) : this;
+        return areEnough ? new Sample(shared) : this;
     }
 }

@@ -132,14 +132,7 @@ public record StepSearch(History history) {
     }
 
     private static Sample joined(List<Point> points) {
-        List<Sample.Observation> all = new ArrayList<>();
-        for (Point point : points) {
-            point.sample()
-                    .bySeed()
-                    .forEach((seed, value) -> all.add(
-                            new Sample.Observation(seed, value, point.sample().fewestOps())));
-        }
-        return Sample.of(all, points.get(0).sample().hasFaults());
+        return Sample.joined(points.stream().map(Point::sample).toList());
     }
 
     /** A verdict is a fact, which needs no interval. */

@@ -35,7 +35,7 @@ final class ServedComparison {
             runs.add(Archive.read(directory.get()));
         }
         ComparisonReport report = ComparisonReport.of(
-                runs.get(0), "base", List.of(runs.get(1)), ComparisonReport.USUAL_METRICS, OptionalDouble.empty());
+                runs.get(0), "base", List.of(runs.get(1)), ComparisonReport.metricsOf(runs), OptionalDouble.empty());
         if (report.cellsInCommon() == 0) {
             return Response.words(400, "These runs have no test in common. Select two runs of the same experiment.");
         }

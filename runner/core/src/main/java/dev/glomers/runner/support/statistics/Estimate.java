@@ -8,6 +8,11 @@ public record Estimate(double value, double standardError, double degreesOfFreed
     /** Sums of equal values leave rounding errors of this size, which are no differences. */
     private static final double ROUNDING = 1e-12;
 
+    /** The mean of at least two independent values. */
+    public static Estimate ofMean(Collection<Double> values) {
+        return new Estimate(mean(values), standardError(values), values.size() - 1);
+    }
+
     public static double mean(Collection<Double> values) {
         return values.stream().mapToDouble(Double::doubleValue).average().orElseThrow();
     }

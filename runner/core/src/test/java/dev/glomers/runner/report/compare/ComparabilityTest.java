@@ -51,7 +51,7 @@ final class ComparabilityTest {
     }
 
     private static ComparisonReport compare(Run base, Run other, OptionalDouble threshold) {
-        return ComparisonReport.of(base, "base", List.of(other), ComparisonReport.USUAL_METRICS, threshold);
+        return ComparisonReport.of(base, "base", List.of(other), Metric.key(), threshold);
     }
 
     @Test

@@ -40,7 +40,7 @@ final class ComparisonReportTest {
     }
 
     private static ComparisonReport compare(Run base, Run other) {
-        return ComparisonReport.of(base, "base", List.of(other), ComparisonReport.USUAL_METRICS, FIVE_PERCENT);
+        return ComparisonReport.of(base, "base", List.of(other), Metric.key(), FIVE_PERCENT);
     }
 
     private static Judgement ofVerdict(ComparisonReport report) {
@@ -112,7 +112,7 @@ final class ComparisonReportTest {
         Run now = run(SampleCells.at(Map.of("args.jitter", "5")).expectValid().with(Metric.MSGS_PER_OP, 2));
         for (List<Run> runs : List.of(List.of(old, now), List.of(now, old))) {
             RunComparison compared = RunComparison.of(
-                    runs.get(0), runs.get(1), ComparisonReport.USUAL_METRICS, OptionalDouble.empty(), 1);
+                    runs.get(0), runs.get(1), Metric.key(), OptionalDouble.empty(), 1);
             assertEquals(1, compared.cells().size());
             assertEquals(List.of(), compared.caveats());
         }
@@ -265,7 +265,7 @@ final class ComparisonReportTest {
         Run base = run(once(1.0));
         Run other = run(once(5.0).ended(CellStatus.INVALID, 1, "Lost 17"));
         ComparisonReport report = ComparisonReport.of(
-                base, "base", List.of(other), ComparisonReport.USUAL_METRICS, OptionalDouble.empty());
+                base, "base", List.of(other), Metric.key(), OptionalDouble.empty());
         assertEquals(0, report.regressions());
         assertTrue(report.as(Format.TEXT).startsWith("2 regressions."), report.as(Format.TEXT));
     }

@@ -36,7 +36,7 @@ final class EngineAgreementTest {
         Run second =
                 Archive.read(SampleRuns.write(Archive.open(folder), "trial", "?", ofSimulator, ofSimulator.size()));
         return ComparisonReport.of(
-                Archive.read(first), "base", List.of(second), ComparisonReport.USUAL_METRICS, OptionalDouble.empty());
+                Archive.read(first), "base", List.of(second), Metric.key(), OptionalDouble.empty());
     }
 
     @Test
@@ -117,7 +117,7 @@ final class EngineAgreementTest {
         Files.writeString(manifest, Files.readString(manifest).replace("\"jdk\"", origin));
 
         ComparisonReport report = ComparisonReport.of(
-                base, "base", List.of(Archive.read(directory)), ComparisonReport.USUAL_METRICS, OptionalDouble.empty());
+                base, "base", List.of(Archive.read(directory)), Metric.key(), OptionalDouble.empty());
 
         assertEquals(2, ofOtherRuns.agreement().size(), ofOtherRuns.agreement()::toString);
         assertEquals(

@@ -57,11 +57,11 @@ final class ScopeChangeTest {
 
     private static ComparisonReport gate(Run base, Run other) {
         return ComparisonReport.of(
-                base, "base", List.of(other), ComparisonReport.USUAL_METRICS, OptionalDouble.of(0.05));
+                base, "base", List.of(other), Metric.key(), OptionalDouble.of(0.05));
     }
 
     private static RunComparison compare(Run base, Run other) {
-        return RunComparison.of(base, other, ComparisonReport.USUAL_METRICS, OptionalDouble.empty(), 1);
+        return RunComparison.of(base, other, Metric.key(), OptionalDouble.empty(), 1);
     }
 
     private static List<String> rows(RunComparison runs) {
