@@ -16,11 +16,13 @@ public final class BackgroundPart {
      * threw.
      */
     public static <T> Supplier<T> begin(History history, Supplier<T> part) {
-        if (history.size() < MIN_OPS) {
-            return part;
-        }
+        return history.size() < MIN_OPS ? part : begin(part);
+    }
+
+    /** The same for a part that always gets a thread. */
+    public static <T> Supplier<T> begin(Supplier<T> part) {
         FutureTask<T> task = new FutureTask<>(part::get);
-        // The part only reads the history, and its result is used where it would be without a thread.
+        // The part only reads, and its result is used where it would be without a thread.
         Thread thread = new Thread(task, "check");
         thread.setDaemon(true);
         thread.start();

@@ -6,7 +6,6 @@ import dev.glomers.bench.explain.causes.MessageCauses;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.picture.MessageJournal;
 import dev.glomers.bench.picture.Spacetime;
-import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.support.EdnJson;
 import dev.glomers.bench.support.store.NetJournal;
 import dev.glomers.bench.support.store.TestMap;
@@ -20,9 +19,6 @@ import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.evidence.BlamedOps;
 import dev.glomers.checkers.history.ClientAssignment;
 import dev.glomers.checkers.history.History;
-import dev.glomers.checkers.history.HistoryFile;
-import dev.glomers.checkers.history.OpType;
-import dev.glomers.checkers.history.StoreFile;
 import dev.glomers.checkers.picture.Finding;
 import dev.glomers.checkers.picture.Scene;
 import dev.glomers.checkers.stored.StoredResults;
@@ -33,7 +29,6 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,7 +36,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -51,25 +46,16 @@ import tools.jackson.databind.node.ObjectNode;
  * results.edn.
  */
 public final class StoredSpacetime {
-    /** For this number of ops of a type, it is certain that they belong to the first messages of that type. */
-    private static final int SURE = 10;
-
-    /** An op sends its request within this time. */
-    private static final long SEND_DELAY_NANOS = 1_000_000_000;
-
     private static final Keyword BENCH = Keyword.of("bench");
 
     private StoredSpacetime() {}
 
-    /** The events of a journal, which can be read several times. */
-    private interface Events {
-        void read(Consumer<NetJournal.Event> reader);
-    }
-
     /** Empty if the store does not name the nodes. */
-    public static Optional<Spacetime> of(Path store, History history) throws IOException {
+    public static Optional<Spacetime> of(Path store, History history, Supplier<MessageJournal> journal) throws IOException {
         Optional<Scene> scene = scene(store, history);
-        return scene.isPresent() ? Optional.of(of(scene.get(), store, blames(store, history))) : Optional.empty();
+        return scene.isPresent()
+                ? Optional.of(new Spacetime(scene.get(), journal.get(), List.of(), blames(store, history)))
+                : Optional.empty();
     }
 
     /** The history with the nodes of its test. Empty if the store does not name them. */
@@ -91,14 +77,14 @@ public final class StoredSpacetime {
                 history));
     }
 
-    private static List<String> told(Path store, Map<?, ? extends @Nullable Object> results, History history)
+    private static List<String> told(Path store, Map<?, ? extends @Nullable Object> results, History history, Supplier<MessageJournal> messages)
             throws IOException {
         Optional<Scene> scene = scene(store, history);
         List<Finding> findings = scene.isEmpty() ? List.of() : BlamedOps.of(results, Map.of(), history);
         if (findings.isEmpty()) {
             return List.of("", "");
         }
-        MessageJournal journal = journal(store, history);
+        MessageJournal journal = messages.get();
         return List.of(
                 MessageCauses.find(scene.get(), journal, StoredResults.anomalies(results, Map.of(), history), false)
                         .orElse(""),
@@ -107,13 +93,7 @@ public final class StoredSpacetime {
                         .orElse(""));
     }
 
-    private static List<Cost> costsOfMessages(Path store) throws IOException {
-        Optional<Path> file = StoreFile.history(store);
-        if (file.isEmpty()) {
-            return List.of();
-        }
-        History history = HistoryFile.read(file.get(), "history.edn");
-        MessageJournal journal = journal(store, history);
+    private static List<Cost> costsOfMessages(Path store, History history, MessageJournal journal) throws IOException {
         if (journal.events().isEmpty()) {
             return List.of();
         }
@@ -128,8 +108,10 @@ public final class StoredSpacetime {
 
     /** Without a journal, or if the nodes are unknown, there are no messages. */
     public static Spacetime of(Scene scene, Path store, List<Finding> blames) {
-        Events events = scene.nodes().isEmpty() ? reader -> {} : reader -> NetJournal.read(store, reader);
-        return new Spacetime(scene, journal(events, scene.history()), List.of(), blames);
+        MessageJournal journal = scene.nodes().isEmpty()
+                ? new StoredJournal().during(scene.history())
+                : StoredJournal.read(store, scene.history());
+        return new Spacetime(scene, journal, List.of(), blames);
     }
 
     private static List<Finding> blames(Path store, History history) throws IOException {
@@ -146,69 +128,6 @@ public final class StoredSpacetime {
         return Files.exists(results) && Edn.read(results) instanceof Map<?, ?> found
                 ? BlamedOps.of(found, explanations, history)
                 : List.of();
-    }
-
-    private static MessageJournal journal(Events events, History history) {
-        long begin = begin(events, history);
-        long[] now = {0};
-        MessageJournal journal = new MessageJournal(() -> now[0]);
-        journal.begin();
-        Map<Long, Packet> packets = new TreeMap<>();
-        events.read(event -> {
-            now[0] = event.timeNanos() - begin;
-            Packet known = packets.get(event.message());
-            if (known == null && journal.isFull()) {
-                journal.skip();
-            } else if (event.isSend() && now[0] >= 0) {
-                Packet packet = Packet.of(message(event.what()));
-                packets.put(event.message(), packet);
-                journal.sent(packet);
-            } else if (known != null) {
-                journal.received(known);
-            }
-        });
-        // A crash can cut a journal short, and a store may have none.
-        if (journal.events().isEmpty()
-                || history.clientOps()
-                        .anyMatch(op -> op.type() == OpType.INVOKE && op.timeNanos() > now[0] + SEND_DELAY_NANOS)) {
-            journal.markIncomplete();
-        }
-        return journal;
-    }
-
-    /** The messages of a test on Maelstrom. */
-    public static MessageJournal journal(Path store, History history) {
-        return journal(reader -> NetJournal.read(store, reader), history);
-    }
-
-    /**
-     * When the history begins, on the messages' clock. Ops begin before their requests, so the shortest gap gives the
-     * best estimate.
-     */
-    private static long begin(Events events, History history) {
-        Map<String, List<Long>> asked = new TreeMap<>();
-        history.clientOps().filter(op -> op.type() == OpType.INVOKE).forEach(op -> {
-            asked.computeIfAbsent(op.f(), f -> new ArrayList<>()).add(op.timeNanos());
-        });
-        Map<String, List<Long>> sent = new TreeMap<>();
-        long[] firstNanos = {Long.MAX_VALUE};
-        events.read(event -> {
-            firstNanos[0] = Math.min(firstNanos[0], event.timeNanos());
-            if (event.isSend() && Packet.isClient(event.what().src())) {
-                sent.computeIfAbsent(String.valueOf(event.what().get("type")), type -> new ArrayList<>())
-                        .add(event.timeNanos());
-            }
-        });
-        long min = Long.MAX_VALUE;
-        for (Map.Entry<String, List<Long>> each : asked.entrySet()) {
-            List<Long> messages = sent.getOrDefault(each.getKey(), List.of());
-            // If an op has no message, the later ops and messages don't match.
-            int matches = messages.size() == each.getValue().size() ? messages.size() : Math.min(messages.size(), SURE);
-            for (int i = 0; i < Math.min(matches, each.getValue().size()); i++) {
-                min = Math.min(min, messages.get(i) - each.getValue().get(i));
-            }
-        }
-        return min == Long.MAX_VALUE ? firstNanos[0] : min;
     }
 
     /** A message of the journal as our nodes would have sent it. */
@@ -239,10 +158,10 @@ public final class StoredSpacetime {
     }
 
     /** The same for the store of any test. For one with the real Maelstrom, they come from its messages. */
-    public static List<Cost> costsOfStore(Path store) {
+    public static List<Cost> costsOfStore(Path store, History history, MessageJournal journal) {
         List<Cost> known = storedCosts(store.resolve("results.edn"));
         try {
-            return known.isEmpty() ? costsOfMessages(store) : known;
+            return known.isEmpty() ? costsOfMessages(store, history, journal) : known;
         } catch (IOException | RuntimeException e) {
             // As for the first story.
             return List.of();
@@ -270,6 +189,12 @@ public final class StoredSpacetime {
      * The first cause and the first story, for a store and the results of a checker for its history. Both may be empty.
      */
     public static List<String> stories(Path store, Map<?, ? extends @Nullable Object> results, History history) {
+        return stories(store, results, history, () -> StoredJournal.read(store, history));
+    }
+
+    /** The same for a caller who has the messages. */
+    public static List<String> stories(
+            Path store, Map<?, ? extends @Nullable Object> results, History history, Supplier<MessageJournal> journal) {
         try {
             Path file = store.resolve("results.edn");
             Object bench = results.get(BENCH);
@@ -277,7 +202,7 @@ public final class StoredSpacetime {
                 bench = Edn.at(Edn.read(file), BENCH.name());
             }
             return bench == null
-                    ? told(store, results, history)
+                    ? told(store, results, history, journal)
                     : List.of(
                             Objects.toString(Edn.at(bench, "causes", 0), ""),
                             Objects.toString(Edn.at(bench, "followed", 0), ""));

@@ -23,13 +23,13 @@ import java.util.stream.Stream;
 /**
  * An entry of a harness's log, with the lines up to the next entry.
  *
- * @param seconds its time, counted from the same moment for all entries; NaN if the entry has none
+ * @param time a date with the time of day, or in the logs of our bench a number of seconds
  * @param thread such as {@code n0 stdout}
  * @param logger such as {@code maelstrom.process}; empty in the logs of our bench
  * @param message the rest of the first line
  * @param more the lines that follow, some hundreds at most
  */
-record LogEntry(double seconds, String thread, String logger, String message, List<String> more) {
+record LogEntry(String time, String thread, String logger, String message, List<String> more) {
     /** A node can make the harness write an endless log. */
     private static final int MAX_LINES = 2_000_000;
 
@@ -53,9 +53,8 @@ record LogEntry(double seconds, String thread, String logger, String message, Li
         for (Pattern form : List.of(BENCH, JEPSEN, CONSOLE)) {
             Matcher entry = form.matcher(line);
             if (entry.matches()) {
-                double seconds = form.equals(BENCH) ? Double.parseDouble(entry.group(1)) : time(entry.group(1));
                 return Optional.of(
-                        new LogEntry(seconds, entry.group(2), entry.group(3), entry.group(4), new ArrayList<>()));
+                        new LogEntry(entry.group(1), entry.group(2), entry.group(3), entry.group(4), new ArrayList<>()));
             }
         }
         return Optional.empty();
@@ -67,10 +66,14 @@ record LogEntry(double seconds, String thread, String logger, String message, Li
         return Stream.concat(Stream.of(message), behind).collect(Collectors.joining("\n"));
     }
 
-    private static double time(String text) {
+    /** Its time, counted from the same moment for all entries, or NaN if it is no date. Parsing is slow, and few entries need it. */
+    double seconds() {
+        if (logger.isEmpty()) {
+            return Double.parseDouble(time);
+        }
         try {
-            LocalDateTime time = LocalDateTime.parse(text, TIME);
-            return time.toEpochSecond(ZoneOffset.UTC) + time.getNano() / 1e9;
+            LocalDateTime date = LocalDateTime.parse(time, TIME);
+            return date.toEpochSecond(ZoneOffset.UTC) + date.getNano() / 1e9;
         } catch (DateTimeParseException e) {
             return Double.NaN;
         }

@@ -5,7 +5,6 @@ import dev.glomers.bench.sim.service.Services;
 import dev.glomers.bench.support.store.NetJournal;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Keyword;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,33 +12,27 @@ import org.jspecify.annotations.Nullable;
 
 /** Counts the requests to the services in Maelstrom's journal, since its results do not tell them from other messages. */
 final class ServiceRequests {
-    private ServiceRequests() {}
+    private final ServiceCounts counts = new ServiceCounts();
 
-    /** The results with {@code :services} below {@code :net}, as the simulator writes them. */
-    static Map<?, ?> addTo(Map<?, ?> results, Path store) {
-        if (!(Edn.at(results, "net") instanceof Map<?, ?> net)) {
-            return results;
+    /** By service. A service handles one request at a time, and a request need not have a msg_id. */
+    private final Map<String, String> lastTypes = new TreeMap<>();
+
+    void add(NetJournal.Event event) {
+        NetJournal.Sent message = event.what();
+        if (!event.isSend() && Services.IDS.contains(message.dest())) {
+            lastTypes.put(message.dest(), String.valueOf(message.get("type")));
+        } else if (event.isSend() && lastTypes.containsKey(message.src())) {
+            counts.add(
+                    message.src(), lastTypes.remove(message.src()), message.get("code") instanceof Long code ? code : null);
         }
-        Map<?, ?> counts = count(store).toEdn();
-        return counts.isEmpty() ? results : with(results, "net", with(net, "services", counts));
     }
 
-    private static ServiceCounts count(Path store) {
-        ServiceCounts counts = new ServiceCounts();
-        // A service handles one request at a time, and a request need not have a msg_id.
-        Map<String, String> lastTypes = new TreeMap<>();
-        NetJournal.read(store, event -> {
-            NetJournal.Sent message = event.what();
-            if (!event.isSend() && Services.IDS.contains(message.dest())) {
-                lastTypes.put(message.dest(), String.valueOf(message.get("type")));
-            } else if (event.isSend() && lastTypes.containsKey(message.src())) {
-                counts.add(
-                        message.src(),
-                        lastTypes.remove(message.src()),
-                        message.get("code") instanceof Long code ? code : null);
-            }
-        });
-        return counts;
+    /** The results with {@code :services} below {@code :net}, as the simulator writes them. */
+    Map<?, ?> addTo(Map<?, ?> results) {
+        Map<?, ?> byService = counts.toEdn();
+        return Edn.at(results, "net") instanceof Map<?, ?> net && !byService.isEmpty()
+                ? with(results, "net", with(net, "services", byService))
+                : results;
     }
 
     private static Map<?, ?> with(Map<?, ?> map, String key, Object value) {

@@ -3,9 +3,11 @@ package dev.glomers.bench.jepsen;
 import dev.glomers.bench.check.EvidenceFiles;
 import dev.glomers.bench.check.MemoryErrors;
 import dev.glomers.bench.check.StoredHistory;
+import dev.glomers.bench.check.StoredJournal;
 import dev.glomers.bench.check.StoredOptions;
 import dev.glomers.bench.check.StoredSpacetime;
 import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.picture.MessageJournal;
 import dev.glomers.bench.picture.Spacetime;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
@@ -19,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Adds the pictures that another harness has not drawn to its store. */
@@ -38,10 +41,7 @@ public final class StorePictures {
         Optional<EdnMap> invalid = StoredRun.parsed(store.resolve("results.edn"))
                 .filter(results -> !results.valid().orElse(true))
                 .filter(results -> results.map("bench").entries().isEmpty());
-        File history = store.resolve("history.edn").toFile();
-        boolean lacksMessages = Files.notExists(store.resolve("spacetime.html"))
-                && history.isFile()
-                && history.length() <= MAX_HISTORY_BYTES;
+        boolean lacksMessages = lacksMessages(store);
         if (invalid.isEmpty() && !lacksMessages) {
             return;
         }
@@ -50,8 +50,14 @@ public final class StorePictures {
             drawAnomalies(invalid.get().get("workload"), read.get(), store);
         }
         if (read.isPresent() && lacksMessages) {
-            drawMessages(read.get().history(), store);
+            History history = read.get().history();
+            drawMessages(history, store, () -> StoredJournal.read(store, history));
         }
+    }
+
+    static boolean lacksMessages(Path store) {
+        File history = store.resolve("history.edn").toFile();
+        return Files.notExists(store.resolve("spacetime.html")) && history.isFile() && history.length() <= MAX_HISTORY_BYTES;
     }
 
     private static void drawAnomalies(@Nullable Object results, StoredHistory history, Path store) throws IOException {
@@ -67,9 +73,9 @@ public final class StorePictures {
                 List.of());
     }
 
-    private static void drawMessages(History history, Path store) {
+    static void drawMessages(History history, Path store, Supplier<MessageJournal> journal) {
         try {
-            Optional<Spacetime> run = StoredSpacetime.of(store, history);
+            Optional<Spacetime> run = StoredSpacetime.of(store, history, journal);
             if (run.isPresent()) {
                 run.get().writeInto(store);
             }

@@ -1,7 +1,5 @@
 package dev.glomers.bench.jepsen;
 
-import dev.glomers.bench.check.MemoryErrors;
-import dev.glomers.bench.check.StoredHistory;
 import dev.glomers.bench.check.StoredSpacetime;
 import dev.glomers.bench.check.evidence.StoredBasis;
 import dev.glomers.bench.explain.Explanation;
@@ -10,12 +8,15 @@ import dev.glomers.bench.explain.causes.UndoneTasks;
 import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.nemesis.FaultTraffic;
 import dev.glomers.bench.nemesis.TestedFaults;
+import dev.glomers.bench.picture.MessageJournal;
 import dev.glomers.bench.result.AssertionCoverage;
 import dev.glomers.bench.result.MessageWarnings;
 import dev.glomers.bench.result.TestEvidence;
 import dev.glomers.bench.result.TestMetrics;
 import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.support.store.NetJournal;
+import dev.glomers.checkers.BackgroundPart;
+import dev.glomers.checkers.Lazy;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.EdnException;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** What a test has left in its store and on its console. Files may be missing or damaged. */
@@ -49,7 +51,9 @@ public final class StoredRun {
     private final Optional<Scene> scene;
     private final NodeLogs nodeLogs;
     private final LogAnalysis analysis;
-    private String historyProblem = "";
+    private final Supplier<StoredMessages> messages;
+    private final Supplier<MessageJournal> journal;
+    private final String historyProblem;
 
     /** @param stated the validity in results.edn, with which the harness's exit code has to agree */
     public record Checked(Validity stated, TestResult result) {}
@@ -57,15 +61,18 @@ public final class StoredRun {
     public StoredRun(Optional<Path> store, Path console, TestContext context) {
         this.store = store;
         this.console = console;
+        // The messages take as long to read as all else.
+        this.messages = BackgroundPart.begin(() -> StoredMessages.of(store));
         this.log = new HarnessLog(store.map(directory -> List.of(directory.resolve("jepsen.log"), console))
                 .orElse(List.of(console)));
-        this.history = store.flatMap(StoreFile::history)
-                .flatMap(this::readHistory)
-                .map(ops -> StoredHistory.withFaultEffects(store.orElseThrow(), ops));
+        ReadHistory read = store.map(ReadHistory::in).orElse(ReadHistory.NONE);
+        this.history = read.ops();
+        this.historyProblem = read.problem();
         this.context = context;
         this.nodeLogs = new NodeLogs(store);
         this.scene = history.map(ops -> TestLogs.scene(ops, store));
         this.analysis = new LogAnalysis(new TestLogs(log, nodeLogs, store, scene, context));
+        this.journal = new Lazy<>(() -> messages.get().journal().during(history.orElseThrow()));
     }
 
     /** Empty if it can't be read. */
@@ -75,6 +82,13 @@ public final class StoredRun {
 
     public NodeLogs nodeLogs() {
         return nodeLogs;
+    }
+
+    /** Draws the messages into the store, which saves {@link StorePictures#add} from reading them again. */
+    public void drawMessages() {
+        if (history.isPresent() && StorePictures.lacksMessages(store.orElseThrow())) {
+            StorePictures.drawMessages(history.get(), store.orElseThrow(), journal);
+        }
     }
 
     public boolean hasResults() {
@@ -233,13 +247,15 @@ public final class StoredRun {
         boolean isValid = results.valid().orElse(false) && observed.isEmpty();
         return new TestResult(
                 scene,
-                Optional.of(StoredResults.verdict(ServiceRequests.addTo(checked, directory), ops)),
+                Optional.of(StoredResults.verdict(messages.get().services().addTo(checked), ops)),
                 observed,
                 warnings,
                 // The gaps of a test that fails anyway only help to name its failure.
                 hasMaelstromsVerdict && results.valid().orElse(true) ? evidence.withoutGaps() : evidence,
                 TestMetrics.NONE.withCosts(
-                        isValid && context.hasLimits() ? StoredSpacetime.costsOfStore(directory) : List.of()),
+                        isValid && context.hasLimits() && history.isPresent()
+                                ? StoredSpacetime.costsOfStore(directory, history.get(), journal.get())
+                                : List.of()),
                 AssertionCoverage.NONE,
                 isValid ? StoredBasis.read(directory, history) : Optional.empty(),
                 false,
@@ -305,7 +321,7 @@ public final class StoredRun {
         if (UnsentValues.remark(history.orElseThrow()).isPresent()) {
             return List.of();
         }
-        List<String> told = StoredSpacetime.stories(directory, results, history.orElseThrow());
+        List<String> told = StoredSpacetime.stories(directory, results, history.orElseThrow(), journal);
         // The messages of a muted node are missing for that reason alone, so they show no other cause.
         String cause = evidence.muted().isEmpty() ? told.get(0) : "";
         return Stream.of(
@@ -343,8 +359,7 @@ public final class StoredRun {
                 scene.flatMap(known -> UndoneTasks.inHistory(known, VerdictText.hasNoServerMessages(results.entries())))
                         .ifPresent(warnings::add);
                 scene.filter(any -> results.valid().isPresent())
-                        .flatMap(known -> UndoneTasks.inMessages(
-                                known, () -> StoredSpacetime.journal(store.orElseThrow(), known.history())))
+                        .flatMap(known -> UndoneTasks.inMessages(known, journal))
                         .ifPresent(warnings::add);
             }
             store.flatMap(directory -> Recheck.history(directory, history))
@@ -360,22 +375,8 @@ public final class StoredRun {
         return warnings;
     }
 
-    /** A journal that does not fit into memory must not cost the test its verdict. */
     private List<Warning> warningsAboutMessages(Scene known) {
-        try {
-            return MemoryErrors.orElse(() -> searchJournal(known), List.of());
-        } catch (IOException e) {
-            return List.of();
-        }
-    }
-
-    private List<Warning> searchJournal(Scene known) {
-        MessageWarnings found = new MessageWarnings();
-        NetJournal.read(store.orElseThrow(), event -> {
-            if (event.isSend()) {
-                found.sent(StoredSpacetime.message(event.what()), event.timeNanos());
-            }
-        });
+        MessageWarnings found = messages.get().warnings();
         return Stream.concat(found.onInit().stream(), found.in(known).stream()).toList();
     }
 
@@ -401,26 +402,6 @@ public final class StoredRun {
         try {
             return Files.isRegularFile(file) ? Optional.of(EdnMap.of(Edn.read(file))) : Optional.empty();
         } catch (EdnException | IOException e) {
-            return Optional.empty();
-        }
-    }
-
-    /** Rates and doses from a part of a history would be wrong, so such a history counts as unreadable. */
-    private Optional<String> gapIn(History ops) {
-        return store.flatMap(directory -> StoredCutoff.missingOps(directory, ops))
-                .map(cutoff -> cutoff.reason() + " The metrics that need it are missing.");
-    }
-
-    private Optional<History> readHistory(Path file) {
-        try {
-            Optional<History> read = MemoryErrors.orElse(
-                    () -> Optional.of(HistoryFile.read(file, String.valueOf(file.getFileName()))), Optional.empty());
-            Optional<String> gap = read.flatMap(this::gapIn);
-            historyProblem = gap.orElse("");
-            return read.filter(ops -> gap.isEmpty());
-        } catch (EdnException | IOException e) {
-            // Only the metrics from the history are missing in this case.
-            historyProblem = "history.edn can't be read, so some metrics are missing: " + e.getMessage();
             return Optional.empty();
         }
     }

@@ -130,6 +130,29 @@ public final class MessageJournal implements NetworkLog {
         }
     }
 
+    /** A finished journal without the messages that were sent before this time, from which its times count. */
+    public MessageJournal since(long beginNanos) {
+        MessageJournal later = new MessageJournal(nowNanos);
+        later.unseen = unseen;
+        later.isCut = isCut;
+        Message[] copies = new Message[messages.size()];
+        for (Event event : events) {
+            Message message = event.message;
+            if (message.sentNanos < beginNanos) {
+                continue;
+            }
+            if (event.isSend) {
+                List<Long> arrivals = message.arrivals.stream().map(nanos -> nanos - beginNanos).toList();
+                message.packet.setPosition(later.messages.size());
+                copies[message.number] =
+                        new Message(later.messages.size(), message.packet, message.sentNanos - beginNanos, arrivals);
+                later.messages.add(copies[message.number]);
+            }
+            later.events.add(new Event(copies[message.number], event.isSend, event.timeNanos - beginNanos));
+        }
+        return later;
+    }
+
     /** Notes that the source of the messages ends before the test does. */
     public void markIncomplete() {
         isCut = true;

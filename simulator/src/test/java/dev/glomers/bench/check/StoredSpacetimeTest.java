@@ -3,6 +3,7 @@ package dev.glomers.bench.check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.picture.MessageJournal;
 import dev.glomers.bench.picture.Spacetime;
 import dev.glomers.checkers.history.History;
 import dev.glomers.wire.Json;
@@ -20,7 +21,8 @@ class StoredSpacetimeTest {
     private static final Path STORE = Path.of("src/test/resources/maelstrom-store");
 
     private static Spacetime spacetime() throws IOException {
-        return StoredSpacetime.of(STORE, StoredHistory.read(STORE, STORE).history())
+        History history = StoredHistory.read(STORE, STORE).history();
+        return StoredSpacetime.of(STORE, history, () -> StoredJournal.read(STORE, history))
                 .orElseThrow();
     }
 
@@ -72,6 +74,6 @@ class StoredSpacetimeTest {
 
     @Test
     void aFolderWithoutATestHasNone(@TempDir Path folder) throws IOException {
-        assertEquals(Optional.empty(), StoredSpacetime.of(folder, new History(List.of())));
+        assertEquals(Optional.empty(), StoredSpacetime.of(folder, new History(List.of()), () -> new MessageJournal(() -> 0)));
     }
 }

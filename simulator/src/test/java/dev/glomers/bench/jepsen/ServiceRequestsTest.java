@@ -5,16 +5,23 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.glomers.checkers.edn.Edn;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The journals are those of the real Maelstrom. */
 final class ServiceRequestsTest {
     private static final Map<?, ?> RESULTS = Edn.map("net", Edn.map("valid?", true));
 
+    private static Map<?, ?> resultsOf(String store) {
+        return StoredMessages.of(Optional.of(Path.of("src/test/resources", store)))
+                .services()
+                .addTo(RESULTS);
+    }
+
     /** Maelstrom counted 76 messages among the servers of this test, which are 38 requests with their responses. */
     @Test
     void theRequestsOfACounterAreCountedByOutcome() {
-        Map<?, ?> results = ServiceRequests.addTo(RESULTS, Path.of("src/test/resources/services-store"));
+        Map<?, ?> results = resultsOf("services-store");
 
         assertEquals(
                 Map.of(
@@ -28,6 +35,6 @@ final class ServiceRequestsTest {
 
     @Test
     void aTestWithoutServicesKeepsItsResults() {
-        assertEquals(RESULTS, ServiceRequests.addTo(RESULTS, Path.of("src/test/resources/maelstrom-store")));
+        assertEquals(RESULTS, resultsOf("maelstrom-store"));
     }
 }

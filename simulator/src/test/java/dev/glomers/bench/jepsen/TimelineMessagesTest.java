@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TimelineMessagesTest {
     private static Optional<String> sent(String json) {
-        return TimelineMessages.of(new LogEntry(0, "net", "", ":send " + json, List.of()), 0)
+        return TimelineMessages.of(new LogEntry("0.0", "net", "", ":send " + json, List.of()), 0)
                 .map(TimelineEntry::text);
     }
 

@@ -3,8 +3,7 @@ package dev.glomers.runner.experiment;
 import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 
-import dev.glomers.bench.jepsen.StoredRun;
-import dev.glomers.bench.jepsen.TestContext;
+import dev.glomers.bench.jepsen.ReadHistory;
 import dev.glomers.bench.plan.OptionRules;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.scenario.FaultScript;
@@ -92,9 +91,7 @@ public final class RecordedFaults {
     /** Empty if the test had no faults, or ended without a history. */
     private FaultScript fromHistory(CellRecord twin, Cell cell) {
         Path directory = Archive.cellFolder(run.directory(), twin.id());
-        Optional<History> history = new StoredRun(
-                        Optional.of(directory.resolve("store")), directory.resolve("console.txt"), TestContext.NONE)
-                .history();
+        Optional<History> history = ReadHistory.in(directory.resolve("store")).ops();
         if (history.isEmpty() && twin.status().isVerdict()) {
             throw new UserError("--faults-from: found no history in " + directory
                     + "\n    expected a run that still has its stores, or one that was made with --faults-from");

@@ -102,9 +102,14 @@ public record WatchedTest(HarnessOutcome outcome, Optional<MachineLoad> conditio
                     ? unfinished(timedOut.test(), new HarnessFailure(CellStatus.TIMED_OUT, why))
                     : reader(cell, attempt).timedOut(why);
         }
-        return outcome instanceof HarnessOutcome.OutOfMemory killed
-                ? reader(cell, attempt).outOfMemory(killed.what())
-                : reader(cell, attempt).read(outcome.harnessExitCode().orElseThrow());
+        StoreReader reader = reader(cell, attempt);
+        if (outcome instanceof HarnessOutcome.OutOfMemory killed) {
+            return reader.outOfMemory(killed.what());
+        }
+        CellResult result = reader.read(outcome.harnessExitCode().orElseThrow());
+        // The result does not keep the messages, which take much memory.
+        reader.drawMessages();
+        return result;
     }
 
     /** @param test empty if the test had not begun */

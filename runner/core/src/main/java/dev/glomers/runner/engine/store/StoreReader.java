@@ -36,6 +36,11 @@ public final class StoreReader {
         return run.history();
     }
 
+    /** Adds the diagram of the messages to a store that has none. */
+    public void drawMessages() {
+        run.drawMessages();
+    }
+
     /** For a test that was killed at its time limit. */
     public CellResult timedOut(String explanation) {
         // Threads of the harness may wait forever for one that ended without memory.
