@@ -146,14 +146,19 @@ public record SetFullChecker(String addFunction, boolean isStrict, boolean judge
                 .mapToLong(ElementTimeline::latencyMs)
                 .sorted()
                 .toArray();
+        if (sorted.length > 0) {
+            results.put(Keyword.of(name), quantiles(sorted));
+        }
+    }
+
+    /** The quantiles of these times that Jepsen reports, by its method. */
+    public static Map<Number, Long> quantiles(long[] sorted) {
         Map<Number, Long> quantiles = new LinkedHashMap<>();
         for (Number quantile : sorted.length == 0 ? List.<Number>of() : QUANTILES) {
             int rank = (int) Math.floor(sorted.length * quantile.doubleValue());
             quantiles.put(quantile, sorted[Math.min(rank, sorted.length - 1)]);
         }
-        if (!quantiles.isEmpty()) {
-            results.put(Keyword.of(name), quantiles);
-        }
+        return quantiles;
     }
 
     /** The elements that a read shows more often than clients have added them, each with the most times. */

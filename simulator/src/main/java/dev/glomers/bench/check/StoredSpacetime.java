@@ -1,6 +1,7 @@
 package dev.glomers.bench.check;
 
 import dev.glomers.bench.explain.Cost;
+import dev.glomers.bench.explain.Propagation;
 import dev.glomers.bench.explain.causes.Costs;
 import dev.glomers.bench.explain.causes.MessageCauses;
 import dev.glomers.bench.nemesis.Fault;
@@ -93,7 +94,8 @@ public final class StoredSpacetime {
                         .orElse(""));
     }
 
-    private static List<Cost> costsOfMessages(Path store, History history, MessageJournal journal) throws IOException {
+    private static List<Cost> costsOfMessages(
+            Path store, History history, MessageJournal journal, Optional<Propagation> propagation) throws IOException {
         if (journal.events().isEmpty()) {
             return List.of();
         }
@@ -102,7 +104,7 @@ public final class StoredSpacetime {
                 .flatMap(test -> Topology.of(ResultMap.name(Edn.at(test.entries(), "topology"))))
                 .orElse(Topology.GRID);
         return scene(store, history)
-                .map(scene -> Costs.of(scene, journal, results, topology))
+                .map(scene -> Costs.of(scene, journal, results, topology, propagation))
                 .orElse(List.of());
     }
 
@@ -158,10 +160,11 @@ public final class StoredSpacetime {
     }
 
     /** The same for the store of any test. For one with the real Maelstrom, they come from its messages. */
-    public static List<Cost> costsOfStore(Path store, History history, MessageJournal journal) {
+    public static List<Cost> costsOfStore(
+            Path store, History history, MessageJournal journal, Optional<Propagation> propagation) {
         List<Cost> known = storedCosts(store.resolve("results.edn"));
         try {
-            return known.isEmpty() ? costsOfMessages(store, history, journal) : known;
+            return known.isEmpty() ? costsOfMessages(store, history, journal, propagation) : known;
         } catch (IOException | RuntimeException e) {
             // As for the first story.
             return List.of();

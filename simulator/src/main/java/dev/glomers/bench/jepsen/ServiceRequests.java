@@ -3,12 +3,8 @@ package dev.glomers.bench.jepsen;
 import dev.glomers.bench.sim.ServiceCounts;
 import dev.glomers.bench.sim.service.Services;
 import dev.glomers.bench.support.store.NetJournal;
-import dev.glomers.checkers.edn.Edn;
-import dev.glomers.checkers.edn.Keyword;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** Counts the requests to the services in Maelstrom's journal, since its results do not tell them from other messages. */
 final class ServiceRequests {
@@ -30,14 +26,6 @@ final class ServiceRequests {
     /** The results with {@code :services} below {@code :net}, as the simulator writes them. */
     Map<?, ?> addTo(Map<?, ?> results) {
         Map<?, ?> byService = counts.toEdn();
-        return Edn.at(results, "net") instanceof Map<?, ?> net && !byService.isEmpty()
-                ? with(results, "net", with(net, "services", byService))
-                : results;
-    }
-
-    private static Map<?, ?> with(Map<?, ?> map, String key, Object value) {
-        Map<@Nullable Object, @Nullable Object> all = new LinkedHashMap<>(map);
-        all.put(Keyword.of(key), value);
-        return all;
+        return byService.isEmpty() ? results : StoredMessages.belowNet(results, "services", byService);
     }
 }

@@ -3,6 +3,7 @@ package dev.glomers.bench.jepsen;
 import dev.glomers.bench.check.StoredSpacetime;
 import dev.glomers.bench.check.evidence.StoredBasis;
 import dev.glomers.bench.explain.Explanation;
+import dev.glomers.bench.explain.Propagation;
 import dev.glomers.bench.explain.VerdictText;
 import dev.glomers.bench.explain.causes.UndoneTasks;
 import dev.glomers.bench.nemesis.FaultEffects;
@@ -245,16 +246,17 @@ public final class StoredRun {
             }
         }
         boolean isValid = results.valid().orElse(false) && observed.isEmpty();
+        Optional<Propagation> propagation = scene.flatMap(messages.get()::propagation);
         return new TestResult(
                 scene,
-                Optional.of(StoredResults.verdict(messages.get().services().addTo(checked), ops)),
+                Optional.of(StoredResults.verdict(messages.get().addTo(checked, propagation), ops)),
                 observed,
                 warnings,
                 // The gaps of a test that fails anyway only help to name its failure.
                 hasMaelstromsVerdict && results.valid().orElse(true) ? evidence.withoutGaps() : evidence,
                 TestMetrics.NONE.withCosts(
                         isValid && context.hasLimits() && history.isPresent()
-                                ? StoredSpacetime.costsOfStore(directory, history.get(), journal.get())
+                                ? StoredSpacetime.costsOfStore(directory, history.get(), journal.get(), propagation)
                                 : List.of()),
                 AssertionCoverage.NONE,
                 isValid ? StoredBasis.read(directory, history) : Optional.empty(),

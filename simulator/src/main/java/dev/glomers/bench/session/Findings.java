@@ -2,9 +2,11 @@ package dev.glomers.bench.session;
 
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.explain.LoggedErrors;
+import dev.glomers.bench.explain.Propagation;
 import dev.glomers.bench.explain.SilentNodes;
 import dev.glomers.bench.explain.UnknownVerdict;
 import dev.glomers.bench.explain.causes.UndoneTasks;
+import dev.glomers.bench.explain.causes.ValueFollower;
 import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.nemesis.FaultTraffic;
 import dev.glomers.bench.nemesis.TestedFaults;
@@ -75,6 +77,7 @@ final class Findings {
     private final NodeWarnings warnings;
     private final RecentLogs recentLogs;
     private final Recovery recovery;
+    private final Optional<ValueFollower> follower;
 
     private final MessageWarnings messageWarnings = new MessageWarnings();
     private final List<NodeFailure> crashes = new ArrayList<>();
@@ -83,6 +86,7 @@ final class Findings {
     private TestEvidence evidence = TestEvidence.NONE;
     private NetworkStats messages = new NetworkStats();
     private Optional<MachineLoad> machineLoad = Optional.empty();
+    private Optional<Propagation> propagation = Optional.empty();
     private @Nullable Checked lastChecked;
 
     private record Checked(History history, Verdict verdict) {}
@@ -106,6 +110,7 @@ final class Findings {
         this.warnings = warnings;
         this.recentLogs = recentLogs;
         this.recovery = new Recovery(plan, workload, setup.hasShortRecovery, schedule.isScripted(), this::check);
+        this.follower = ValueFollower.of(plan.workload().name()).filter(any -> !plan.hasServers());
     }
 
     /** Decides with this attempt's checkers whether the final reads are repeated. */
@@ -113,8 +118,13 @@ final class Findings {
         return recovery;
     }
 
-    /** Takes the messages of nodes that Maelstrom could run too. */
     NetworkLog messageLog(EventLoop loop) {
+        NetworkLog warned = warningLog(loop);
+        return follower.map(values -> warned.and(values.asLog(loop::nowNanos))).orElse(warned);
+    }
+
+    /** Takes the messages of nodes that Maelstrom could run too. */
+    private NetworkLog warningLog(EventLoop loop) {
         if (!plan.hasProcesses() || plan.hasServers()) {
             return NetworkLog.NONE;
         }
@@ -162,6 +172,7 @@ final class Findings {
     TestResult judge() throws IOException {
         History history = scene().history();
         recorder.checkingBegins(scene());
+        propagation = follower.flatMap(values -> values.propagation(scene()));
         List<Warning> all = new ArrayList<>(warnings.all());
         all.addAll(messageWarnings.onInit());
         all.addAll(HistoryWarnings.onResponses(history));
@@ -443,7 +454,7 @@ final class Findings {
     }
 
     private TestMetrics metrics() {
-        return new TestMetrics(messages, nodes.cpu().totalSeconds(), machineLoad, List.of());
+        return new TestMetrics(messages, nodes.cpu().totalSeconds(), machineLoad, propagation, List.of());
     }
 
     private List<Warning> warningsAboutTest(History history) {

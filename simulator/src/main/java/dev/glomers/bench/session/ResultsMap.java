@@ -1,5 +1,6 @@
 package dev.glomers.bench.session;
 
+import dev.glomers.bench.explain.Propagation;
 import dev.glomers.bench.nemesis.FaultTraffic;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.result.TestMetrics;
@@ -60,6 +61,7 @@ record ResultsMap(
         if (!stats.services().toEdn().isEmpty()) {
             net.put(Keyword.of("services"), stats.services().toEdn());
         }
+        metrics.propagation().ifPresent(times -> net.put(Keyword.of(Propagation.KEY), times.quantiles()));
         return net;
     }
 

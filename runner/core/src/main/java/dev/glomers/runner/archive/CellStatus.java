@@ -42,10 +42,14 @@ public enum CellStatus implements Labeled {
     /** Why a test has no value to compare with a limit, to be read after "because": {@code the test crashed}. */
     public String whyIsMissing(Metric metric) {
         return switch (this) {
-            case VALID, INVALID, UNKNOWN ->
-                metric.needsFaults()
+            case VALID, INVALID, UNKNOWN -> {
+                if (metric.isPropagationTime()) {
+                    yield "the values could not be followed to all nodes; glomers help propagation-time.p50 lists the causes";
+                }
+                yield metric.needsFaults()
                         ? "there was nothing to recover from; add when: {nemesis: partition}, or the faults that you test, to the limit"
                         : "the engine reported none";
+            }
             case HUNG -> "a node hung";
             case CRASHED -> "the test crashed";
             case OUT_OF_MEMORY -> "the engine ran out of memory";

@@ -60,7 +60,11 @@ public enum Metric {
     WRITE_P50("write-latency.p50", "median latency of writes", Unit.MILLIS, true, Use.DATA, ""),
     READ_P99("read-latency.p99", "99th percentile of the latency of reads", Unit.MILLIS, true, Use.DATA, ""),
     WRITE_P99("write-latency.p99", "99th percentile of the latency of writes", Unit.MILLIS, true, Use.DATA, ""),
-    SERVED_FRACTION("served-fraction", "share of requests served", Unit.FRACTION, false, Use.DATA, "");
+    SERVED_FRACTION("served-fraction", "share of requests served", Unit.FRACTION, false, Use.DATA, ""),
+    PROPAGATION_P50("propagation-time.p50", "median propagation time", Unit.MILLIS, true, Use.DATA, ""),
+    PROPAGATION_P95("propagation-time.p95", "95th percentile of propagation time", Unit.MILLIS, true, Use.DATA, ""),
+    PROPAGATION_P99("propagation-time.p99", "99th percentile of propagation time", Unit.MILLIS, true, Use.DATA, ""),
+    PROPAGATION_MAX("propagation-time.max", "maximum propagation time", Unit.MILLIS, true, Use.DATA, "");
 
     public enum Unit {
         COUNT,
@@ -131,6 +135,14 @@ public enum Metric {
     public boolean isResponseTime() {
         return switch (this) {
             case OP_P50, OP_P95, OP_P99, OP_MAX, READ_P50, READ_P99, WRITE_P50, WRITE_P99 -> true;
+            default -> false;
+        };
+    }
+
+    /** Whether the metric comes from following the values through the nodes' messages, which is not always possible. */
+    public boolean isPropagationTime() {
+        return switch (this) {
+            case PROPAGATION_P50, PROPAGATION_P95, PROPAGATION_P99, PROPAGATION_MAX -> true;
             default -> false;
         };
     }

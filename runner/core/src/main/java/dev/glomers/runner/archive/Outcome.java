@@ -59,11 +59,19 @@ public enum Outcome implements Labeled {
         List<ExpectationResult> misses =
                 expectations.stream().filter(each -> !each.met()).toList();
         if (!isInconclusive) {
-            return !misses.isEmpty() && UNPROVEN.containsAll(misses) ? UNDECIDED : FAILED;
+            boolean isUnproven =
+                    misses.stream().allMatch(miss -> UNPROVEN.contains(miss) || isUnfollowed(miss, measured));
+            return !misses.isEmpty() && isUnproven ? UNDECIDED : FAILED;
         }
         boolean isAnyProven = misses.stream()
                 .anyMatch(miss -> measured.contains(miss.metric()) || miss.equals(ReplayRecord.OTHER_SECOND_RUN));
         return isAnyProven ? FAILED : UNDECIDED;
+    }
+
+    /** A correct node may send its values in a form that Glomers cannot follow. */
+    private static boolean isUnfollowed(ExpectationResult miss, Set<String> measured) {
+        return !measured.contains(miss.metric())
+                && Metric.of(miss.metric()).filter(Metric::isPropagationTime).isPresent();
     }
 
     /** The worst of several outcomes. Without any, nothing is decided. */

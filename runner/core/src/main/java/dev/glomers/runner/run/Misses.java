@@ -84,7 +84,9 @@ record Misses(
             return false;
         }
         boolean isOfLatency =
-                EnumSet.range(Metric.STABLE_P50, Metric.STABLE_OVER_CUT).contains(figure.of());
+                EnumSet.range(Metric.STABLE_P50, Metric.STABLE_OVER_CUT).contains(figure.of())
+                        || figure.of().isPropagationTime();
+        boolean isMaximum = figure.of() == Metric.STABLE_MAX || figure.of() == Metric.PROPAGATION_MAX;
         return switch (cost.subject()) {
             case ANY -> true;
             case MESSAGES -> EnumSet.range(Metric.MSGS_PER_OP, Metric.MESSAGES).contains(figure.of());
@@ -92,7 +94,7 @@ record Misses(
             // Wherever a value begins, some node is at least half the longest path away.
             case DISTANCE ->
                 isOfLatency
-                        && cost.transitMillis() >= figure.limit().bound() * (figure.of() == Metric.STABLE_MAX ? 1 : 2);
+                        && cost.transitMillis() >= figure.limit().bound() * (isMaximum ? 1 : 2);
         };
     }
 }

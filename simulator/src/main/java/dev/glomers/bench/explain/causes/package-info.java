@@ -7,6 +7,8 @@
  * Only the messages of clients and services are known by their names. A cause states what the messages show, and
  * whatever it assumes about the node's code is in its {@code Hint}, which needs evidence of its own.
  * A cause fits into two lines of a terminal, and a hint into one.
+ *
+ * <p>{@code ValueFollower} follows all values of a test while it runs, to measure how long they take.
  */
 @NullMarked
 package dev.glomers.bench.explain.causes;

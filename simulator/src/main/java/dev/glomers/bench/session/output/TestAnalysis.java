@@ -162,7 +162,8 @@ final class TestAnalysis {
                         scene,
                         journal,
                         judged.results(),
-                        request.plan().settings().load().topology())
+                        request.plan().settings().load().topology(),
+                        result.metrics().propagation())
                 : List.of();
         Verdict whole = StoredSpacetime.addTo(
                 drawing.map(pictures -> pictures.addTo(judged)).orElse(judged),

@@ -3,15 +3,15 @@ package dev.glomers.bench.explain.causes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.glomers.bench.explain.Cost;
+import dev.glomers.bench.explain.Propagation;
+import dev.glomers.bench.explain.Propagation.Hop;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.picture.MessageJournal;
 import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.workload.Topology;
-import dev.glomers.checkers.SetFullChecker;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.edn.Edn;
-import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.Scene;
@@ -19,6 +19,7 @@ import dev.glomers.checkers.picture.Script;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,7 @@ class CostsTest {
     }
 
     private static List<String> texts(Scene scene, MessageJournal journal, @Nullable Object judged) {
-        return Costs.of(scene, journal, judged, Topology.GRID).stream()
+        return Costs.of(scene, journal, judged, Topology.GRID, Optional.empty()).stream()
                 .map(Cost::text)
                 .toList();
     }
@@ -51,7 +52,8 @@ class CostsTest {
                 new Scene("broadcast", "", nodes, 25, Fault.kinds(), new History(List.of())),
                 journal,
                 null,
-                Topology.GRID);
+                Topology.GRID,
+                Optional.empty());
     }
 
     @Test
@@ -85,32 +87,24 @@ class CostsTest {
     @Test
     void theSlowestValueIsFollowedToTheLastNode() {
         journal.begin();
-        History history = new Script()
-                .call(1000, 10, OpType.OK, 0, "broadcast", 13L)
-                .call(1200, 10, OpType.OK, 2, "read", List.of())
-                .call(3000, 10, OpType.OK, 2, "read", List.of(13L))
-                .history();
-        send(500, "n0", "n1", "{\"type\":\"hello\"}");
-        send(1200, "n0", "n1", "{\"type\":\"gossip\",\"values\":[13]}");
-        send(1700, "n1", "n2", "{\"type\":\"gossip\",\"values\":[13]}");
-        send(2000, "n0", "n2", "{\"type\":\"gossip\",\"values\":[13]}");
-        Verdict judged = new Verdict(
-                Validity.VALID,
-                Map.of(
-                        Keyword.of("workload"),
-                        SetFullChecker.of("broadcast").check(history).toEdn()),
-                Map.of());
+        send(500, "n0", "n1", "{\"type\":\"gossip\"}");
+        // The request has waited behind other messages, which is no wait in n0.
+        List<Hop> route = List.of(hop("c0", "n0", 600, 1100), hop("n0", "n1", 1200, 1300), hop("n1", "n2", 1700, 1800));
+        Scene scene = new Scene("demo", "", List.of("n0", "n1", "n2"), 3, Fault.kinds(), new History(List.of()));
+        Propagation propagation = new Propagation(List.of(1_200_000_000L), 13, route);
+
         assertEquals(
                 List.of(
-                        "75 % of the messages between nodes have the type gossip, and n0 sends 75 % of all.",
-                        "Value 13 took longest, 0.8 s until n2 had it: it waited 0.4 s in n1, and was 0.2 s on its way, in 2"
+                        "100 % of the messages between nodes have the type gossip, and n0 sends 100 % of all.",
+                        "Value 13 took longest, 1.2 s until n2 had it: it waited 0.4 s in n1, and was 0.2 s on its way, in 2"
                                 + " hops."),
-                texts(
-                        new Scene("demo", "", List.of("n0", "n1", "n2"), 3, Fault.kinds(), history),
-                        journal,
-                        judged.results()));
-        Scene withUnseenArrival = new Scene("demo", "", List.of("n0", "n1", "n2", "n3"), 4, Fault.kinds(), history);
-        assertEquals(1, texts(withUnseenArrival, journal, judged.results()).size());
+                Costs.of(scene, journal, null, Topology.GRID, Optional.of(propagation)).stream()
+                        .map(Cost::text)
+                        .toList());
+    }
+
+    private static Hop hop(String src, String dest, long sentMillis, long receivedMillis) {
+        return new Hop(src, dest, sentMillis * 1_000_000, receivedMillis * 1_000_000);
     }
 
     @Test

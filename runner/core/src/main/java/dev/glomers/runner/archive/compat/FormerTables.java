@@ -17,7 +17,11 @@ public final class FormerTables {
             "write-latency.p50",
             "read-latency.p99",
             "write-latency.p99",
-            "served-fraction");
+            "served-fraction",
+            "propagation-time.p50",
+            "propagation-time.p95",
+            "propagation-time.p99",
+            "propagation-time.max");
 
     private FormerTables() {}
 

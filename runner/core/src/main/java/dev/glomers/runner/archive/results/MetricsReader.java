@@ -1,5 +1,6 @@
 package dev.glomers.runner.archive.results;
 
+import dev.glomers.bench.explain.Propagation;
 import dev.glomers.bench.nemesis.FaultEffect;
 import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.result.TestResult;
@@ -31,6 +32,11 @@ import org.jspecify.annotations.Nullable;
 final class MetricsReader {
     private static final Map<Double, Metric> STABLE_QUANTILES =
             Map.of(0.5, Metric.STABLE_P50, 0.95, Metric.STABLE_P95, 0.99, Metric.STABLE_P99, 1.0, Metric.STABLE_MAX);
+    private static final Map<Double, Metric> PROPAGATION_QUANTILES = Map.of(
+            0.5, Metric.PROPAGATION_P50,
+            0.95, Metric.PROPAGATION_P95,
+            0.99, Metric.PROPAGATION_P99,
+            1.0, Metric.PROPAGATION_MAX);
 
     private static final List<String> READS_OF_MAELSTROM = List.of("read", "poll");
     private static final Quantile NEAREST_RANK = Quantile.withDefaults().with(Quantile.EstimationMethod.HF1);
@@ -97,6 +103,7 @@ final class MetricsReader {
         lagSeconds.ifPresent(seconds -> metrics.put(Metric.REALTIME_LAG, seconds * 1000));
         addQuantiles(Edn.at(results, "bench", "clock-lag"), Map.of(0.99, Metric.CLOCK_LAG_P99));
         addQuantiles(Edn.at(results, "workload", "stable-latencies"), STABLE_QUANTILES);
+        addQuantiles(Edn.at(results, "net", Propagation.KEY), PROPAGATION_QUANTILES);
     }
 
     private void addQuantiles(@Nullable Object measurements, Map<Double, Metric> wanted) {
