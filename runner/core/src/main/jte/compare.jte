@@ -7,7 +7,10 @@
 @param ComparisonPage page
 !{ComparisonReport report = page.report();}
 @template.page(assets = Assets.COMPARISON, title = report.title(), content = @`
-<header><p><b>Glomers</b> @if(!page.index().isEmpty())<a href="${page.index()}">all runs</a> <span class="quiet">/</span> @endif${report.title()}</p></header>
+<header class="bar">
+<p><b>Glomers</b> @if(!page.index().isEmpty())<a href="${page.index()}">all runs</a> <span class="quiet">/</span> @endif${report.title()}</p>
+<button type="button" id="theme" hidden>theme: auto</button>
+</header>
 <main>
 $unsafe{Chart.shapes()}
 @for(int index = 0; index < report.runs().size(); index++)

@@ -12,7 +12,9 @@
 <p class="claim failure">${String.join(" ", answer.failures())}</p>
 @endif
 @for(Finding finding : answer.findings())
+<div id="${page.anchor(finding)}">
 @template.finding(finding = finding, addresses = page.addresses())
+</div>
 @endfor
 @if(answer.isOpen() && page.run().manifest().canGrow() && page.addresses().hasPages())
 <p class="quiet">More repeats may settle what is open: <code>glomers run --resume ${page.run().manifest().experiment()}/${page.run().manifest().runId()} <span class="whole">--repeats ${answer.moreRepeats()}</span></code></p>
@@ -21,7 +23,7 @@
 @if(first != null && !first.summary().isChosen())
 <p class="quiet">To change this comparison, add a line like this to the experiment: <code>${first.key()}</code></p>
 @endif
-<div class="explorer">
+<div class="explorer" id="explorer">
 <script type="application/json">$unsafe{page.explorerData()}</script>
 </div>
 </section>

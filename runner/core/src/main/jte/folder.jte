@@ -9,6 +9,7 @@
 <span class="quiet">/</span> <a href="${page.ancestor(depth)}">${page.names().get(depth - 1)}</a>
 @endfor
 </nav>
+<button type="button" id="theme" hidden>theme: auto</button>
 </header>
 <main>
 <section class="answer">

@@ -8,17 +8,11 @@
 @import dev.glomers.runner.archive.EngineNames
 @param NodePage page
 !{RunManifest manifest = page.run().manifest();}
-<!DOCTYPE html>
-<html lang="en">
-<head>
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
-<meta name="color-scheme" content="light dark">
-<title>${page.row().node()}: ${page.headline()}</title>
-<style>$unsafe{Assets.NODE.style()}</style>
-</head>
-<body class="node">
+@template.page(assets = Assets.NODE, title = page.row().node() + ": " + page.headline(), kind = "node", content = @`
+<header class="bar">
+<p><b>Glomers</b> <span>${manifest.experiment()}</span></p>
+<button type="button" id="theme" hidden>theme: auto</button>
+</header>
 <main>
 <section class="answer">
 <h1>${page.row().node()}</h1>
@@ -77,6 +71,4 @@
 </dl>
 <p class="quiet">In a strip, the filled dot is this node, the hollow dots are other valid nodes, and the line is the limit.</p>
 </section>
-</main>
-</body>
-</html>
+</main>`)

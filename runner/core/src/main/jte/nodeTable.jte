@@ -17,12 +17,12 @@
 </tr></thead>
 <tbody>
 @for(NodeTable.Row row : nodes.rows())
-<tr><th scope="row"><a href="${row.page()}">${row.node()}</a></th><td data-sort="${-row.rate().passes()}">${row.rate().isEmpty() ? "–" : row.rate().ofTotal()}</td>
+<tr><th scope="row"><a href="${row.page()}">${row.node()}</a></th><td data-sort="${-row.rate().passes()}" data-value="${row.rate().passes()}">${row.rate().isEmpty() ? "–" : row.rate().ofTotal()}</td>
 @for(ChallengeResult slot : row.slots())
 @if(slot.mark().isPresent())
 !{StatusMark mark = slot.mark().get();}
 !{String title = row.node() + ": " + slot.word();}
-<td data-sort="${slot.order()}">@if(slot.page(addresses).isEmpty())<span class="chip ${mark.label()}" title="${title}"><b>${mark.sign()}</b></span>@else<a class="chip ${mark.label()}" href="${slot.page(addresses)}" title="${title}"><b>${mark.sign()}</b>@if(!slot.text().isEmpty()) <span>${slot.text()}</span>@endif</a>@endif</td>
+<td data-sort="${slot.order()}" data-value="${slot.word()}">@if(slot.page(addresses).isEmpty())<span class="chip ${mark.label()}" title="${title}"><b>${mark.sign()}</b></span>@else<a class="chip ${mark.label()}" href="${slot.page(addresses)}" title="${title}"><b>${mark.sign()}</b>@if(!slot.text().isEmpty()) <span>${slot.text()}</span>@endif</a>@endif</td>
 @else
 <td></td>
 @endif
@@ -30,9 +30,9 @@
 </tr>
 @endfor
 </tbody>
-<tfoot><tr><th scope="row">nodes that passed</th><td>${nodes.perfect()}/${nodes.rows().size()}</td>
+<tfoot><tr><th scope="row">nodes that passed</th><td data-value="${nodes.perfect()}">${nodes.perfect()}/${nodes.rows().size()}</td>
 @for(int column = 0; column < nodes.challenges().size(); column++)
-<td>${nodes.rate(column).isEmpty() ? "–" : nodes.rate(column).ofTotal()}</td>
+<td data-value="${nodes.rate(column).passes()}">${nodes.rate(column).isEmpty() ? "–" : nodes.rate(column).ofTotal()}</td>
 @endfor
 </tr></tfoot>
 </table>

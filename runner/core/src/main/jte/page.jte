@@ -16,10 +16,6 @@
 <style>$unsafe{assets.style()}</style>
 </head>
 <body class="${kind}">${content}
-@if(assets.hasScript())
-<script>
-$unsafe{assets.script()}
-</script>
-@endif
+<script>$unsafe{assets.script()}</script>
 </body>
 </html>

@@ -9,6 +9,7 @@
 @import dev.glomers.runner.report.format.StatusMark
 @import dev.glomers.runner.report.RunConclusion.MissedExpectation
 @import dev.glomers.runner.report.Page
+@import dev.glomers.runner.report.answer.Finding
 @import dev.glomers.runner.report.RunWarnings
 @import dev.glomers.runner.archive.CellRecord
 @import dev.glomers.runner.archive.RunClock
@@ -18,7 +19,7 @@
 @param Page page
 !{RunManifest manifest = page.run().manifest();}
 @template.page(assets = Assets.REPORT, title = manifest.experiment() + " " + manifest.runId() + ": " + page.answer().headline(), content = @`
-<a class="skip" href="#cells">Skip to the table of tests</a>
+<a class="skip" href="#tests">Skip to the table of tests</a>
 <header class="bar">
 <p><b>Glomers</b> <a href="../../index.html">all runs</a> <span class="quiet">/</span> <span>${manifest.experiment()}</span> <span class="quiet">${manifest.runId()} ${ProvenanceLines.inWords(manifest.provenance())}</span></p>
 <button type="button" id="theme" hidden>theme: auto</button>
@@ -29,7 +30,7 @@ $unsafe{Chart.shapes()}
 <h1>${manifest.question()}</h1>
 <div class="verdict">
 <p class="headline"><b class="sign ${page.answer().mark().label()}">${page.answer().mark().sign()}</b> ${page.answer().headline()}</p>
-<nav aria-label="parts of the report"><a href="#cells">All tests</a> <a href="../../index.html#of-${manifest.experiment()}">History</a> <a href="cells.csv">cells.csv</a>@if(!page.effects().isEmpty()) <a href="effects.csv">effects.csv</a>@endif</nav>
+<nav aria-label="parts of the report"><a href="#tests">All tests</a> <a href="../../index.html#of-${manifest.experiment()}">History</a> <a href="cells.csv">cells.csv</a>@if(!page.effects().isEmpty()) <a href="effects.csv">effects.csv</a>@endif</nav>
 </div>
 <p class="setup quiet">${page.setup()}</p>
 @if(!page.faultCaveat().isEmpty())
@@ -47,6 +48,13 @@ $unsafe{Chart.shapes()}
 <li>${page.answer().furtherFailures()}</li>
 @endif
 </ul>
+@endif
+@if(page.findings().size() > 1)
+<ol class="contents" aria-label="findings">
+@for(Finding finding : page.findings())
+<li><a href="#${page.anchor(finding)}">${Page.title(finding)}</a>: ${finding.sentence()}</li>
+@endfor
+</ol>
 @endif
 @if(!page.answer().misses().isEmpty())
 <details class="misses" open="${!page.areMissesInAnswer() && page.answer().misses().size() + page.answer().failures().size() <= RunConclusion.MAX_LINES}">

@@ -5,12 +5,10 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.regex.Matcher;
@@ -22,12 +20,13 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
 
 /** Chromium without a window, which remembers each request and each word on its console. */
-final class Browser implements AutoCloseable {
+final class Browser implements Tab {
     static final Optional<Path> CHROMIUM = onPath("chromium");
     static final Optional<Path> DRIVER = onPath("chromedriver");
 
@@ -41,7 +40,6 @@ final class Browser implements AutoCloseable {
     /** It warns of a module that we don't use. Held here, or its level would be forgotten. */
     private static final Logger CDP_VERSIONS = Logger.getLogger("org.openqa.selenium.devtools.CdpVersionFinder");
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final Pattern REQUEST =
             Pattern.compile("\"method\":\"Network\\.requestWillBeSent\".*?\"request\":\\{.*?\"url\":\"([^\"]*)\"");
     private static final List<String> FLAGS = List.of(
@@ -54,6 +52,11 @@ final class Browser implements AutoCloseable {
             "--disable-background-networking",
             "--disable-component-update",
             "--disable-sync",
+            "--disable-breakpad",
+            "--disable-domain-reliability",
+            "--no-pings",
+            "--no-proxy-server",
+            "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost",
             "--hide-scrollbars");
 
     private final ChromeDriver driver;
@@ -63,7 +66,7 @@ final class Browser implements AutoCloseable {
         this.driver = driver;
     }
 
-    private static Optional<Path> onPath(String program) {
+    static Optional<Path> onPath(String program) {
         return Stream.of(Objects.requireNonNullElse(System.getenv("PATH"), "").split(File.pathSeparator))
                 .map(folder -> Path.of(folder, program))
                 .filter(Files::isExecutable)
@@ -92,8 +95,8 @@ final class Browser implements AutoCloseable {
         return open(file.toAbsolutePath().toUri(), width);
     }
 
-    /** Opens an address in such a page. */
-    Browser open(URI address, int width) {
+    @Override
+    public Browser open(URI address, int width) {
         driver.executeCdpCommand(
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", 900, "deviceScaleFactor", 1, "mobile", false));
@@ -153,15 +156,14 @@ final class Browser implements AutoCloseable {
         return Objects.requireNonNull(driver.executeAsyncScript(script), () -> "nothing came of " + script);
     }
 
-    /** Waits until this holds. */
-    void await(String what, BooleanSupplier holds) throws InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (!holds.getAsBoolean()) {
-            if (System.nanoTime() > deadline) {
-                throw new AssertionError("waited for " + PATIENCE.toSeconds() + " s: " + what);
-            }
-            Thread.sleep(20);
-        }
+    @Override
+    public String evaluate(String expression) {
+        return (String) script("return Promise.resolve(" + expression + ").then(String)");
+    }
+
+    @Override
+    public void press(CharSequence keys) {
+        new Actions(driver).sendKeys(keys).perform();
     }
 
     /** All of the page, in {@code target/screenshots/<name>.png}. */
@@ -182,8 +184,8 @@ final class Browser implements AutoCloseable {
         return driver.getScreenshotAs(OutputType.BYTES);
     }
 
-    /** What was said on the console since the last call: errors, warnings, and what scripts log. */
-    List<String> console() {
+    @Override
+    public List<String> console() {
         return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
                 .map(LogEntry::getMessage)
                 .toList();

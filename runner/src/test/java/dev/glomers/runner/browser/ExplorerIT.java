@@ -91,16 +91,21 @@ final class ExplorerIT {
     }
 
     @Test
-    void aChoiceShowsMeansWithIntervalsAndRatiosAndItsAddressRestoresIt() {
+    void aChoiceShowsTheMeansOfOneSettingOrOverAllWithTheirRatios() {
         browser.open(report, 1280);
         choose("by", "node-count");
-        assertEquals(List.of("5 ± 0.25", "10 ± 0.25 2 ×"), firstColumn());
+        assertEquals(List.of("5", "10 2 ×"), firstColumn());
 
         choose("by", "nemesis");
         choose("metric", "stable-latency.max");
-        URI address = URI.create(browser.address());
-        browser.open(URI.create("data:,"), 1280).open(address, 1280);
-        assertEquals(List.of("100 ± 0", "200 ± 250 2 ×"), firstColumn());
+        assertEquals(List.of("100", "200 2 ×"), firstColumn());
+
+        choose("metric", "msgs-per-op");
+        choose("lines", "");
+        choose("panels", "");
+        choose("at.strategy", "mean");
+        choose("at.node-count", "mean");
+        assertEquals(List.of("11.3", "11.3 1 ×"), firstColumn());
     }
 
     @Test
@@ -118,6 +123,13 @@ final class ExplorerIT {
         assertTrue(x.get(1) > x.get(0) + 20, x::toString);
         assertEquals(x.get(1), x.get(2), 2);
         assertEquals(2.0 * (x.get(1) - x.get(0)), x.get(3) - x.get(2), 4);
+        assertEquals(4, browser.all(".explorer .name").size());
+        assertEquals(
+                false,
+                browser.script("const boxes = [...document.querySelectorAll('.explorer .name')].map(name => name.getBBox());"
+                        + "return boxes.some((one, place) => boxes.slice(0, place).some(other =>"
+                        + " one.x < other.x + other.width && other.x < one.x + one.width && Math.abs(one.y - other.y) < 12))"),
+                "names overlap");
     }
 
     @Test
@@ -128,17 +140,17 @@ final class ExplorerIT {
         choose("lines", "");
         browser.the("select[name='at.node-count']").sendKeys(Keys.ARROW_DOWN);
         assertEquals(12, browser.all(".explorer svg a").size());
-        assertEquals(List.of("10 ± 0.25", "20 ± 0.25 2 ×"), firstColumn());
+        assertEquals(List.of("10", "20 2 ×"), firstColumn());
         assertEquals("at.node-count", browser.focused().getDomAttribute("name"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"by=node-count", "by=nemesis&scale=log", "by=gone&metric=gone&lines=gone&at.nemesis=gone"})
-    void theChartFitsOnAPhoneWithItsLimitsAndIntervals(String choice) {
-        browser.open(URI.create("data:,"), 390).open(URI.create(report.toUri() + "#" + choice), 390);
+    void theChartFitsOnAPhoneWithItsLimits(String choice) {
+        String address = report.toUri() + "#explorer" + ("&" + choice).replace("&", "&explorer.");
+        browser.open(URI.create("data:,"), 390).open(URI.create(address), 390);
 
         assertEquals(8, browser.all(".explorer .limit").size());
-        assertEquals(8, browser.all(".explorer .interval").size());
         assertEquals(390L, browser.script("return document.documentElement.scrollWidth"));
         assertEquals(
                 true,
@@ -166,27 +178,15 @@ final class ExplorerIT {
         browser.open(Files.writeString(report.resolveSibling("plain.html"), page), 1280);
 
         assertTrue(browser.texts("#overview .claim").get(0).startsWith("star has the fewest messages"));
-        assertEquals(10, browser.all(".finding:first-of-type .numbers tbody td").size());
-        assertEquals(10, browser.all(".finding:first-of-type .plot use").size());
-    }
-
-    @Test
-    void theLinkOfAFindingOpensTheExplorerAtItsMetricWithItsTable() throws InterruptedException {
-        browser.open(URI.create("data:,"), 1280).open(report, 1280);
-        browser.all(".finding footer a").get(1).click();
-
-        browser.await(
-                "the table of the second metric", () -> !firstColumn().get(0).startsWith("5 ±"));
-        assertEquals(
-                "stable-latency.p50",
-                browser.the(".explorer select[name='metric']").getDomProperty("value"));
+        assertEquals(10, browser.all("#finding-1-msgs-per-op .numbers tbody td").size());
+        assertEquals(10, browser.all("#finding-1-msgs-per-op .plot use").size());
     }
 
     @Test
     void theIndexHasTheRunsAsAnAxisAndADotOpensItsRun() throws InterruptedException {
         browser.open(ArchiveReport.write(Archive.open(folder)), 1280);
         choose("at.node-count", "10 nodes");
-        assertEquals(List.of("10 ± 0.25", "30 ± 0.25 3 ×"), firstColumn());
+        assertEquals(List.of("10", "30 3 ×"), firstColumn());
 
         browser.all(".explorer svg a path").get(1).click();
         browser.await("the second run", () -> browser.address().endsWith("-2/report.html"));

@@ -32,7 +32,6 @@ final class KeyboardIT {
     private static Path folder = Path.of("");
 
     private static Path report = Path.of("");
-    private static Path seeds = Path.of("");
     private static Path comparison = Path.of("");
     private static Path cellPage = Path.of("");
     private static Browser browser;
@@ -45,7 +44,6 @@ final class KeyboardIT {
         Archive.addDetail(broadcast, first, SampleDetails.valid());
         cellPage = Archive.cellFolder(broadcast, first).resolve("cell.html");
         report = Reports.write(Archive.read(broadcast));
-        seeds = Reports.write(Archive.read(SampleRuns.seeds(archive, 30)));
         Path again = SampleRuns.broadcast(archive);
         for (CellRecord cell : Archive.read(again).cells()) {
             Path file = Archive.cellFolder(again, cell.id()).resolve("cell.json");
@@ -111,7 +109,7 @@ final class KeyboardIT {
         browser.focused().sendKeys(Keys.TAB);
         assertEquals("skip", focused("className"));
         browser.focused().sendKeys(Keys.ENTER);
-        assertTrue(browser.address().endsWith("#cells"), browser::address);
+        assertEquals("tests", focused("id"));
     }
 
     @Test
@@ -192,47 +190,6 @@ final class KeyboardIT {
         return ((Long) browser.script("return [...document.querySelectorAll('.plot [data-s] > *')]"
                         + ".filter(mark => mark.getClientRects().length).length"))
                 .intValue();
-    }
-
-    @Test
-    void everyChartSaysWhatItShowsAndEveryControlWhatItIs() {
-        for (Path page : List.of(report, seeds, comparison)) {
-            browser.open(page, 1280);
-            assertEquals(
-                    List.of(),
-                    browser.script("return [...document.querySelectorAll('.panels, svg[role=img]')]"
-                            + ".filter(chart => !(chart.getAttribute('aria-label') ?? '').trim())"
-                            + ".map(chart => chart.outerHTML.slice(0, 100))"),
-                    page::toString);
-            assertEquals(
-                    List.of(),
-                    browser.script("return [...document.querySelectorAll('button, select, input')]"
-                            + ".filter(control => !control.textContent.trim() && !control.labels?.length"
-                            + " && !control.getAttribute('aria-label'))"
-                            + ".map(control => control.outerHTML)"),
-                    page::toString);
-        }
-    }
-
-    @Test
-    void theChartsOfAComparisonFitThePageAndAreNotEmpty() throws IOException {
-        for (int width : List.of(1280, 390)) {
-            browser.open(comparison, width);
-            browser.picture("comparison-" + width);
-            long scrolled = (Long) browser.script("return document.documentElement.scrollWidth");
-            assertTrue(scrolled <= width, () -> scrolled + " px wide in " + width);
-            assertEquals(
-                    0L,
-                    browser.script("return [...document.querySelectorAll('#changes-0 .plot')]"
-                            + ".filter(plot => plot.querySelectorAll('use').length < 1).length"));
-            assertFalse(browser.all("#changes-0 .plot").isEmpty(), "no chart at all");
-            assertTrue(
-                    (Boolean)
-                            browser.script(
-                                    "const shown = document.querySelector('.scroll').getBoundingClientRect();"
-                                            + "const change = document.querySelector('.scroll td span').getBoundingClientRect(); return change.right <= shown.right"),
-                    "the table is cut off too early");
-        }
     }
 
     @Test

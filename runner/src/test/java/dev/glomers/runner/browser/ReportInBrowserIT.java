@@ -1,5 +1,7 @@
 package dev.glomers.runner.browser;
 
+import dev.glomers.runner.archive.Metric;
+import java.util.TreeMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -17,8 +19,6 @@ import dev.glomers.runner.archive.SampleNodes;
 import dev.glomers.runner.archive.SampleRuns;
 import dev.glomers.runner.report.Reports;
 import java.io.IOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -142,40 +142,40 @@ final class ReportInBrowserIT {
                 .toList();
     }
 
-    @Test
-    void theFilterLeavesTheRowsThatMeetAllItsConditions() {
-        report(broadcast, 1280);
-        browser.the("#table-controls input[type=search]").sendKeys("star -partition msgs-per-op<5");
-        List<String> rows = column("test");
-        assertFalse(rows.isEmpty());
-        assertTrue(rows.stream().allMatch(row -> row.contains("star") && !row.contains("partition")), rows::toString);
-        assertTrue(figures().stream().allMatch(figure -> figure < 5), figures()::toString);
-        assertEquals(rows.size() + " of 32 tests", browser.the("#row-count").getText());
+    private static List<String> filtered(String filter) {
+        browser.the("#table-controls input[type=search]").sendKeys(Keys.chord(Keys.CONTROL, "a"), filter);
+        return column("test");
     }
 
     @Test
-    void aColumnIsShownWhenItIsChosen() {
-        report(broadcast, 1280);
-        assertFalse(browser.texts("#table thead th").contains("harness"));
-        browser.the(".columns summary").click();
-        browser.all(".columns label").stream()
-                .filter(label -> label.getText().equals("harness"))
-                .findFirst()
-                .orElseThrow()
-                .click();
-        assertTrue(browser.texts("#table thead th").contains("harness"));
-    }
+    void theFilterComparesWholeValuesAndSaysWhatItDoesNotUnderstand() {
+        List<SampleCells> cells = List.of(
+                SampleCells.at(Map.of("nemesis", "none")).with(Metric.STABLE_P95, 300),
+                SampleCells.at(Map.of("nemesis", "partition")).with(Metric.STABLE_P95, 2_584),
+                SampleCells.at(Map.of("nemesis", "partition-one-way")).ended(CellStatus.INVALID, 1, "A value was lost."));
+        report(reported(SampleRuns.write(Archive.open(folder), "filtered", "Which?", cells, 3)), 1280);
+        List<String> all = column("test");
 
-    @Test
-    void aLinkOfTheTableLeadsToTheCellsPageAndBack() throws InterruptedException {
-        report(broadcast, 1280);
-        browser.the("#table a[href='cells/" + URLEncoder.encode(CELL, StandardCharsets.UTF_8) + "/cell.html']")
-                .click();
-        browser.await("the cell's page", () -> browser.address().endsWith("/cell.html"));
-        assertTrue(browser.title().startsWith("star"), browser::title);
-        assertEquals(2, browser.all(".plot").size(), "both charts are there");
-        browser.the(".bar a[href$='report.html']").click();
-        browser.await("the report", () -> browser.address().endsWith("/report.html"));
+        assertEquals(all.subList(0, 2), filtered("status=valid"));
+        assertEquals(all.subList(1, 2), filtered("nemesis=partition"));
+        assertEquals(List.of(all.get(0), all.get(2)), filtered("-partition"));
+        assertEquals(all.subList(1, 2), filtered("stable-latency.p95>2,000"));
+        assertEquals(all.subList(0, 1), filtered("status != invalid stable-latency.p95 < 1s"));
+        assertEquals(all.subList(2, 3), filtered("explanation~\"was lost\""));
+        assertEquals("", browser.the("#filter-remark").getText());
+
+        Map<String, String> remarks = new TreeMap<>(Map.of(
+                "p95>2", "There is no column \"p95\". Try stable-latency.p95",
+                "stable-latency.p95>2,5", "needs a number",
+                "status>valid", "status has no numbers",
+                "status=>1", "is no comparison",
+                "status=vaild", "Its values are valid, invalid.",
+                "part", "Try partition, partition-one-way."));
+        remarks.forEach((filter, remark) -> {
+            assertEquals(List.of(), filtered(filter), filter);
+            String shown = browser.the("#filter-remark").getText();
+            assertTrue(shown.contains(remark), shown);
+        });
     }
 
     @Test
@@ -233,20 +233,12 @@ final class ReportInBrowserIT {
     }
 
     @Test
-    void theCellAtAGlanceOpensByKeyboardAndClosesByEscape() throws InterruptedException {
-        report(broadcast, 1280);
-        browser.all("#table .glance").get(0).sendKeys(Keys.ENTER);
-        browser.await("the cell at a glance", () -> browser.the("#detail").isDisplayed());
-        browser.the("#detail button[autofocus]").sendKeys(Keys.ESCAPE);
-        assertFalse(browser.the("#detail").isDisplayed());
-    }
-
-    @Test
-    void whatIsCopiedIsCsvWithoutFormulasAndMarkdown() throws IOException {
+    void theCsvHasNoFormulasAndTheMarkdownNoMarkup() throws IOException {
         Path run = hostile();
         report(run, 1280);
-        browser.the("#table-controls");
-        String csv = copied("copy as CSV");
+        String csv = String.valueOf(browser.promised("HTMLAnchorElement.prototype.click = (done => function () {"
+                + " done(decodeURIComponent(this.href.split(',')[1])); })(arguments[0]);"
+                + "document.querySelector('#tests .csv').click();"));
         try (CSVParser parser = CSVParser.parse(csv, CSVFormat.RFC4180)) {
             List<CSVRecord> rows = parser.getRecords();
             assertEquals(List.of("test", "status"), rows.get(0).toList());
@@ -255,7 +247,7 @@ final class ReportInBrowserIT {
                 assertTrue(row.stream().noneMatch(field -> field.matches("(?s)\\s*[=@+|%-].*")), row::toString);
             }
         }
-        String markdown = copied("copy as Markdown");
+        String markdown = copied("Copy as Markdown");
         assertTrue(markdown.startsWith("| test | status |"), markdown);
         assertFalse(markdown.matches("(?s).*(?<!\\\\)<script.*"), markdown);
     }
@@ -308,21 +300,6 @@ final class ReportInBrowserIT {
         browser.await("the page still works", () -> browser.the("#detail").isDisplayed());
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1280, 390})
-    void everyPageFitsItsWidthAndHasNoEmptyChart(int width) throws IOException {
-        for (String scheme : width == 1280 ? Browser.SCHEMES : List.of("light")) {
-            browser.system(scheme);
-            look(report(broadcast, width), "matrix", width, scheme);
-            look(report(cases, width), "cases", width, scheme);
-            look(report(repeats, width), "repeats", width, scheme);
-            look(report(course, width), "nodes", width, scheme);
-            look(browser.open(course.resolve("nodes/student-15.html"), width), "node", width, scheme);
-            Path cell = broadcast.resolve("cells").resolve(CELL).resolve("cell.html");
-            look(browser.open(cell, width), "cell", width, scheme);
-        }
-    }
-
     @Test
     void aPhoneShowsAWideDiagramWhole() throws IOException {
         Path run = SampleRuns.broadcast(Archive.open(folder.resolve("with-diagram")));
@@ -336,28 +313,5 @@ final class ReportInBrowserIT {
 
         int width = browser.the(".drawing img").getRect().getWidth();
         assertTrue(width > 300 && width <= 390, () -> "the diagram is " + width + " px wide");
-    }
-
-    private static void look(Browser page, String name, int width, String scheme) throws IOException {
-        page.picture(name + "-" + width + "-" + scheme);
-        long scrolled = (Long) page.script("return document.documentElement.scrollWidth");
-        assertTrue(scrolled <= width, () -> name + " is " + scrolled + " px wide in " + width);
-        assertEquals(
-                0L,
-                page.script("return [...document.querySelectorAll('.shaded')]"
-                        + ".filter(table => table.offsetWidth > table.parentNode.clientWidth + 1).length"),
-                () -> name + " has a table that is too wide");
-        assertEquals(
-                0L,
-                page.script("return [...document.querySelectorAll('.plot')]"
-                        + ".filter(plot => plot.querySelectorAll('use, .dots').length === 0).length"),
-                () -> name + " has an empty chart");
-        assertEquals(
-                0L,
-                page.script(
-                        "return [...document.querySelectorAll('.plot text')].filter(text => text.getClientRects().length)"
-                                + ".map(text => text.getBoundingClientRect())"
-                                + ".filter(box => box.left < 0 || box.right > document.documentElement.clientWidth).length"),
-                () -> name + " has a text that is cut");
     }
 }

@@ -1,4 +1,4 @@
-/** Reports in a real browser: Debian's Chromium, headless. */
+/** Reports in real browsers without a window: Debian's Chromium and Firefox. */
 @NullMarked
 package dev.glomers.runner.browser;
 

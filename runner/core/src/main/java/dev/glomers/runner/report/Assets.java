@@ -15,21 +15,21 @@ import java.util.stream.Stream;
 public enum Assets {
     REPORT(
             "report charts sidebyside explorer overview",
-            "page run theme commands detail nodes table charts plot explorer marks start"),
-    CELL("report charts", "page theme charts commands cell"),
-    NODE("report node", ""),
-    HUNT("report hunt", "page theme hunt"),
-    COMPARISON("charts compare", "page charts comparison"),
+            "run commands detail sorting nodes filter table charts plot view explorer marks report"),
+    CELL("report charts", "charts commands cell"),
+    NODE("report node", "commands node"),
+    HUNT("report hunt", ""),
+    COMPARISON("charts compare", "charts comparison"),
     DIRECTORY("report", ""),
-    INDEX("report charts sidebyside explorer index", "page theme commands plot explorer history pick index");
+    INDEX("report charts sidebyside explorer index", "commands plot view explorer history pick");
 
     private static final TemplateEngine TEMPLATES = TemplateEngine.createPrecompiled(ContentType.Html);
     private final String styles;
     private final String scripts;
 
     Assets(String styles, String scripts) {
-        this.styles = styles;
-        this.scripts = scripts;
+        this.styles = "page " + styles;
+        this.scripts = "page address theme csv " + scripts + " start";
     }
 
     public String style() {
@@ -38,12 +38,8 @@ public enum Assets {
                 .collect(joining());
     }
 
-    public boolean hasScript() {
-        return !scripts.isEmpty();
-    }
-
     public String script() {
-        return Stream.of(scripts.split(" ", -1))
+        return Stream.of(scripts.split(" +", -1))
                 .map(name -> text("js/" + name + ".js"))
                 .collect(joining("\n", "\"use strict\";\n(() => {\n", "\n})();"));
     }

@@ -1,5 +1,7 @@
 package dev.glomers.runner.report;
 
+import dev.glomers.runner.report.analysis.Dimension;
+import java.util.LinkedHashMap;
 import static java.util.stream.Collectors.joining;
 
 import dev.glomers.checkers.drawing.Chart;
@@ -24,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,11 +77,23 @@ public record Page(
     }
 
     public String chartFile(Finding finding) {
+        return "report-" + key(finding) + ".svg";
+    }
+
+    public String anchor(Finding finding) {
+        return "finding-" + key(finding);
+    }
+
+    private String key(Finding finding) {
         List<String> cases = answers.stream().map(Answer::name).toList();
-        return "report-%s-%s.svg"
-                .formatted(
-                        cases.indexOf(finding.summary().name()) + 1,
-                        finding.metric().label());
+        return (cases.indexOf(finding.summary().name()) + 1) + "-"
+                + finding.metric().label();
+    }
+
+    /** The name of a finding in their list: its cases, or its metric if all findings are about the same tests. */
+    public static String title(Finding finding) {
+        String cases = finding.summary().name();
+        return cases.isEmpty() ? finding.metric().words() : cases;
     }
 
     /** Whether the explorer comes after the verdicts, because the run has measurements but no comparison. */
@@ -94,17 +107,20 @@ public record Page(
     }
 
     public String explorerData() {
-        return PageData.json(ExplorerData.of(variation));
+        return PageData.json(ExplorerData.of(variation, findings()));
     }
 
     /** The address at which the explorer shows what a finding does. */
     public static String explorerLink(Finding finding) {
-        Function<String, String> encoded = text -> URLEncoder.encode(text, StandardCharsets.UTF_8);
-        return "#case=" + encoded.apply(finding.summary().name()) + "&metric="
-                + finding.metric().label()
-                + finding.lines()
-                        .map(axis -> "&lines=" + encoded.apply(axis.name()))
-                        .orElse("");
+        Map<String, String> choices = new LinkedHashMap<>();
+        choices.put("case", finding.summary().name());
+        choices.put("metric", finding.metric().label());
+        choices.put("lines", finding.lines().map(Dimension::name).orElse(""));
+        choices.put("panels", "");
+        choices.put("others", "mean");
+        return choices.entrySet().stream()
+                .map(it -> "&explorer." + it.getKey() + "=" + URLEncoder.encode(it.getValue(), StandardCharsets.UTF_8))
+                .collect(joining("", "#explorer", ""));
     }
 
     public Run run() {

@@ -1,5 +1,7 @@
 package dev.glomers.runner.report;
 
+import dev.glomers.runner.report.command.RerunCommands;
+import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
@@ -8,7 +10,6 @@ import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.runner.archive.HarnessKind;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.PackedCells;
-import dev.glomers.runner.archive.PlayedFaults;
 import dev.glomers.runner.archive.TrimmedCell;
 import dev.glomers.runner.report.analysis.Parameter;
 import dev.glomers.runner.report.analysis.Variation;
@@ -79,6 +80,7 @@ record PageData(Variation variation, CellAddresses addresses, int longestText, M
                 "statuses",
                 Arrays.stream(CellStatus.values()).map(CellStatus::label).toList());
         tree.put("cells", columns(parameters, metrics));
+        tree.put("whereToRun", TestHints.whereToRun());
         tree.put("words", words.keySet());
         return tree;
     }
@@ -96,6 +98,7 @@ record PageData(Variation variation, CellAddresses addresses, int longestText, M
 
         Map<String, Object> columns = new LinkedHashMap<>();
         columns.put("id", each(CellRecord::id));
+        columns.put("name", each(cell -> word(cell.name())));
         columns.put("label", each(variation::label));
         columns.put("page", each(cell -> addresses.hasPage(cell) ? 1 : 0));
         columns.put("mark", each(cell -> StatusMark.of(cell).ordinal()));
@@ -113,13 +116,13 @@ record PageData(Variation variation, CellAddresses addresses, int longestText, M
                 each(cell -> cell.measuredDuration()
                         .map(time -> time.toMillis() / 1000.0)
                         .orElse(null)));
-        columns.put("seed", each(CellRecord::seed));
+        // As text, since a number in JavaScript has fewer digits than a seed.
+        columns.put("seed", each(cell -> Objects.toString(cell.seed(), null)));
         columns.put("reusedFrom", each(cell -> word(Objects.requireNonNullElse(cell.reusedFrom(), ""))));
         columns.put("exitCode", each(CellRecord::exitCode));
         columns.put("engine", each(cell -> word(EngineNames.shown(cell.engine(), cell.harness()))));
         columns.put("harness", each(cell -> word(HarnessKind.shown(cell.harness()))));
-        columns.put("executable", each(cell -> word(cell.harness().split(" ", 2)[0])));
-        columns.put("argv", each(this::argv));
+        columns.put("commands", each(this::commands));
         columns.put("replay", each(this::replay));
         columns.put("explanation", each(cell -> SafeText.at(cell.explanation(), longestText)));
         columns.put("warnings", each(this::warnings));
@@ -133,11 +136,14 @@ record PageData(Variation variation, CellAddresses addresses, int longestText, M
         return values;
     }
 
-    /** Empty if the arguments have all of the test's requests, which would be most of the page. */
-    private List<Integer> argv(CellRecord cell) {
-        return PlayedFaults.hasRequests(cell)
-                ? List.of()
-                : cell.argv().stream().map(this::word).toList();
+    /** The words of the command that repeats the test where it ran, and of the one that does so without an experiment. */
+    private List<List<Integer>> commands(CellRecord cell) {
+        Run run = variation.run();
+        return RerunCommands.of(cell, run.manifest(), run.directory()).stream()
+                .limit(1)
+                .flatMap(way -> Stream.of(way.glomers(), way.harness()))
+                .map(command -> Stream.of(command.split(" ", -1)).map(this::word).toList())
+                .toList();
     }
 
     /** Whole numbers have no {@code .0}. */

@@ -196,7 +196,8 @@ final class NodeTableIT {
             String href = NodePage.href(name);
             assertTrue(href.matches("nodes/[\\p{Ll}\\p{Lo}\\p{N}_][\\p{Ll}\\p{Lo}\\p{M}\\p{N}_-]*\\.html"), href);
             pages.add(href);
-            String page = Files.readString(run.directory().resolve(href));
+            String page = Files.readString(run.directory().resolve(href))
+                    .replace("<script>" + Assets.NODE.script() + "</script>", "");
             assertFalse(page.contains("<script"), name);
             assertFalse(page.contains("<img"), name);
             assertFalse(page.replaceAll("href=\"#p\\d+\"", "").contains("href="), name);

@@ -1,5 +1,6 @@
 package dev.glomers.runner.report.chart;
 
+import dev.glomers.runner.report.answer.Finding;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
@@ -7,11 +8,9 @@ import dev.glomers.runner.report.analysis.CaseSummary;
 import dev.glomers.runner.report.analysis.Dimension;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.answer.Alternative;
-import dev.glomers.runner.report.effects.ChangeRule;
 import dev.glomers.runner.report.effects.Sample;
 import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.report.format.SettingWords;
-import dev.glomers.runner.support.statistics.Estimate;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -25,8 +24,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code explorer.js} shows of one case, or of its history. The script only selects and draws: means and
- * intervals are calculated here.
+ * What the explorer shows of one case, or of its history. The mean of each configuration is calculated here, and {@code view.js}
+ * averages those of several settings.
  *
  * @param axes the compared one comes first
  * @param lines the name of the axis that gets lines at first; empty for none, as with {@code panels}
@@ -42,10 +41,8 @@ public record ExplorerData(
         List<List<Integer>> points,
         List<List<Integer>> tests,
         List<Column> metrics) {
-    private static final double ERROR_RATE_OF_BARS = 0.05;
-
     /** The last digits would only make the page larger. */
-    private static final MathContext DIGITS = new MathContext(6);
+    private static final MathContext DIGITS = new MathContext(9);
 
     /**
      * An axis.
@@ -78,7 +75,7 @@ public record ExplorerData(
     /**
      * One metric at each point.
      *
-     * @param margins half the width of the 95 % confidence interval of each mean
+     * @param compared the indexes of the points over which the metric's finding averages; empty if it has no finding
      * @param limits by the index of the point
      * @param steps in a history, a letter for each point: {@code !} for a step, {@code x} for a failed run, or a space
      */
@@ -87,7 +84,7 @@ public record ExplorerData(
             String title,
             String unit,
             List<@Nullable BigDecimal> means,
-            List<@Nullable BigDecimal> margins,
+            List<Integer> compared,
             Map<Integer, List<Double>> limits,
             String steps) {
         public static Column of(Metric metric, List<Sample> samples, String steps) {
@@ -99,61 +96,62 @@ public record ExplorerData(
                     new ArrayList<>(),
                     new TreeMap<>(),
                     steps);
-            Map<Integer, Double> quantiles = new TreeMap<>();
-            for (Sample sample : samples) {
-                column.means.add(sample.size() == 0 ? null : rounded(sample.mean(), DIGITS));
-                if (sample.size() < ChangeRule.FEWEST_REPEATS) {
-                    column.margins.add(null);
-                } else {
-                    double quantile = quantiles.computeIfAbsent(
-                            sample.size(),
-                            size -> new Estimate(0, 1, size - 1)
-                                    .interval(ERROR_RATE_OF_BARS)
-                                    .high());
-                    column.margins.add(rounded(
-                            quantile * Estimate.standardError(sample.bySeed().values()), new MathContext(2)));
-                }
-            }
+            samples.forEach(sample -> column.means.add(sample.size() == 0 ? null : rounded(sample.mean())));
             return column;
         }
 
-        private static BigDecimal rounded(double value, MathContext digits) {
-            return new BigDecimal(value, digits)
-                    .setScale(9, RoundingMode.HALF_EVEN)
+        private static BigDecimal rounded(double value) {
+            return new BigDecimal(value, DIGITS)
+                    .setScale(12, RoundingMode.HALF_EVEN)
                     .stripTrailingZeros();
         }
     }
 
     /** All cases of the run that have measured something. */
-    public static List<ExplorerData> of(Variation variation) {
+    public static List<ExplorerData> of(Variation variation, List<Finding> findings) {
         Map<String, Integer> indexes = new TreeMap<>();
         variation.cells().forEach(cell -> indexes.put(cell.id(), indexes.size()));
         return CaseSummary.of(variation).stream()
-                .map(summary -> of(summary, indexes))
+                .map(summary -> of(summary, indexes, findings))
                 .filter(it -> !it.metrics().isEmpty())
                 .toList();
     }
 
-    private static ExplorerData of(CaseSummary summary, Map<String, Integer> indexes) {
+    private static ExplorerData of(CaseSummary summary, Map<String, Integer> indexes, List<Finding> findings) {
         Map<List<Integer>, List<CellRecord>> points = CellGroup.by(summary.cells(), summary::position);
         List<List<CellRecord>> tests = List.copyOf(points.values());
         Map<Metric, Column> columns = new LinkedHashMap<>();
         Stream.concat(summary.metrics().stream(), Stream.of(Metric.values()))
                 .filter(metric -> summary.cells().stream().anyMatch(cell -> cell.metric(metric) != null))
                 .forEach(metric -> columns.computeIfAbsent(metric, any -> column(metric, tests)));
+        List<List<Integer>> positions = List.copyOf(points.keySet());
+        for (Finding finding : findings) {
+            Column column = columns.get(finding.metric());
+            if (column != null && finding.summary().name().equals(summary.name())) {
+                comparedPositions(finding).map(positions::indexOf).forEach(column.compared()::add);
+            }
+        }
         ChartView view = ChartView.of(summary);
         return new ExplorerData(
                 summary.name(),
                 Axis.of(view),
                 view.lines().map(Dimension::name).orElse(""),
                 view.panels().map(Dimension::name).orElse(""),
-                List.copyOf(points.keySet()),
+                positions,
                 tests.stream()
                         .map(repeats -> repeats.stream()
                                 .map(cell -> indexes.getOrDefault(cell.id(), 0))
                                 .toList())
                         .toList(),
                 List.copyOf(columns.values()));
+    }
+
+    private static Stream<List<Integer>> comparedPositions(Finding finding) {
+        return finding.settingsOfLines().stream()
+                .flatMap(List::stream)
+                .flatMap(setting -> setting.alternatives().stream())
+                .flatMap(configuration -> configuration.cells().stream().limit(1))
+                .map(finding.summary()::position);
     }
 
     private static Column column(Metric metric, List<List<CellRecord>> points) {

@@ -1,3 +1,2 @@
-startTheme();
 startCharts();
 startCommands();

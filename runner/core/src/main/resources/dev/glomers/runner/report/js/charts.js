@@ -3,9 +3,6 @@
 /** How far from a mark the pointer still means it, in pixels. */
 const NEAR = 24;
 
-/** What a page that knows its cells does when a mark is clicked. */
-const cellMarks = {open: null};
-
 /** The figure at a place of an axis. */
 function figureAt(ends, part) {
   const [low, high, isLogarithmic] = ends.split(" ");
@@ -68,15 +65,18 @@ function startPanels(panels) {
     point(marks[place]);
   };
   // Where nothing opens, a finger gets the tip that a mouse has already.
-  const open = mark => { if (mark && cellMarks.open) cellMarks.open(mark.element); else point(mark); };
+  const open = mark => {
+    const link = mark?.element.closest("a");
+    if (link) followAnchor(link.getAttribute("href"));
+    else point(mark);
+  };
   const steps = {ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1, Home: -Infinity, End: Infinity};
   panels.tabIndex = 0;
   panels.addEventListener("pointerenter", () => { marks = null; });
   panels.addEventListener("pointermove", event => point(nearest(event)));
   panels.addEventListener("pointerleave", () => point(null));
   panels.addEventListener("click", event => {
-    // With a modifier key, the browser opens the link of a dot in its own way.
-    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+    if (hasModifier(event)) return;
     // Where dots overlap, the one with the tip opens, and not the topmost one.
     event.preventDefault();
     open(nearest(event));

@@ -6,8 +6,8 @@ async function copy(button, text) {
   setTimeout(() => { button.textContent = before; }, 1500);
 }
 
-function startCommands() {
-  for (const command of document.querySelectorAll("pre.command")) {
+function startCommands(root = document) {
+  for (const command of root.querySelectorAll("pre.command")) {
     const text = command.textContent;
     const button = element("button", {type: "button", "aria-label": "copy this command", onclick: () => copy(button, text)}, "copy");
     command.before(element("div", {class: "copied"}, button));

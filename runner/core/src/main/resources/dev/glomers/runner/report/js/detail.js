@@ -5,8 +5,6 @@ function facts(pairs) {
     element("div", {}, element("dt", {}, name), element("dd", {}, value))));
 }
 
-const quoted = argument => /^[\w@%+=:,./-]+$/.test(argument) ? argument : `'${argument.replaceAll("'", "'\\''")}'`;
-
 // Marks the lines of an explanation that need a fixed-width font, as in Listing.java.
 const LISTING_MARGIN = "│ ";
 
@@ -44,12 +42,23 @@ function replayHint(cell) {
   return run.cells.replay[cell] ? [element("p", {class: "quiet"}, why), element("pre", {}, run.cells.replay[cell])] : [];
 }
 
+function rerunCommands(cell) {
+  const [graded, alone] = run.cells.commands[cell].map(command => command.map(word).join(" "));
+  if (!graded) return [];
+  return [
+    element("h3", {}, "Run it again"), element("p", {class: "quiet"}, run.whereToRun), element("pre", {class: "command"}, graded),
+    ...(alone ? [element("p", {class: "quiet"}, "Without grading or archiving it:"), element("pre", {class: "command"}, alone)] : []),
+  ];
+}
+
 function showDetail(cell) {
   const dialog = document.getElementById("detail");
   const mark = markOf(cell);
-  const go = step => { location.hash = `#c${(cell + step + cellCount) % cellCount}`; };
+  const stepButton = (name, sign, step) => element("button", {type: "button", "aria-label": name, onclick: () => {
+    followAnchor(`#c${(cell + step + cellCount) % cellCount}`);
+    dialog.querySelector(`[aria-label="${name}"]`).focus();
+  }}, sign);
   const figures = run.metrics.map((metric, place) => [withUnit(place), shownMetric(cell, place)]).filter(([, text]) => text !== NOTHING);
-  const argv = run.cells.argv[cell].map(word);
   const circumstances = [
     ["status", statusOf(cell)], ["engine", word(run.cells.engine[cell])], ["harness", word(run.cells.harness[cell])],
     ["seed", `${run.cells.seed[cell] ?? NOTHING}`], ["exit code", `${run.cells.exitCode[cell] ?? NOTHING}`],
@@ -59,38 +68,29 @@ function showDetail(cell) {
     element("header", {},
       element("h2", {id: "detail-title"}, element("b", {class: `sign ${mark.name}`}, mark.sign), ` ${labelOf(cell)}`),
       ...(hasPage(cell) ? [element("a", {href: pageOf(cell)}, "its page")] : []),
-      element("button", {type: "button", "aria-label": "previous test", onclick: () => go(-1)}, "‹"),
-      element("button", {type: "button", "aria-label": "next test", onclick: () => go(1)}, "›"),
+      stepButton("previous test", "‹", -1),
+      stepButton("next test", "›", 1),
       element("button", {type: "button", onclick: () => dialog.close(), autofocus: true}, "close")),
     element("div", {},
       ...troubles(cell),
       ...expectationTable(cell),
+      ...rerunCommands(cell),
       ...replayHint(cell),
       element("h3", {}, "Parameters"),
       facts(run.parameters.map((parameter, place) => [parameter.name, valueOf(cell, place)]).filter(([, value]) => value !== NOTHING)),
       ...(figures.length ? [element("h3", {}, "Metrics"), facts(figures)] : []),
       element("h3", {}, "How it was run"),
       facts(circumstances),
-      ...(argv.length ? [element("pre", {}, `${word(run.cells.executable[cell])} ${argv.map(quoted).join(" ")}`)] : []),
       ...fileLinks(cell)));
+  startCommands(dialog);
   if (!dialog.open) dialog.showModal();
   dialog.scrollTop = 0;
 }
 
 function startDetail() {
   const dialog = document.getElementById("detail");
-  // The address before the dialog opened, which may have the choice of the explorer.
-  let previous = location.pathname + location.search;
-  const follow = event => {
-    if (event && !/#c\d+$/.test(event.oldURL)) previous = event.oldURL;
-    const place = /^#c(\d+)$/.exec(location.hash);
-    if (place && Number(place[1]) < cellCount) showDetail(Number(place[1]));
-    else if (dialog.open) dialog.close();
-  };
-  dialog.addEventListener("close", () => {
-    if (/^#c\d+$/.test(location.hash)) history.replaceState(null, "", previous);
-  });
+  const chosenCell = () => everyCell.find(cell => parsedAddress().anchor === `c${cell}`);
+  dialog.addEventListener("close", () => { if (!dialog.open && chosenCell() !== undefined) followAnchor("#"); });
   dialog.addEventListener("click", event => { if (event.target === dialog) dialog.close(); });
-  addEventListener("hashchange", follow);
-  follow();
+  followAddress(chosenCell, cell => cell === undefined ? dialog.close() : showDetail(cell));
 }

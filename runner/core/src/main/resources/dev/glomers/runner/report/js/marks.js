@@ -12,9 +12,5 @@ function dotsOfTests(subject, point, {name}) {
 }
 
 function startMarks() {
-  cellMarks.open = mark => {
-    const link = mark.closest("a");
-    if (link) location.href = link.getAttribute("href");
-  };
   document.querySelectorAll(".explorer").forEach(root => startExplorer(root, "test", dotsOfTests, name => run.metrics[metricNamed(name)].help));
 }

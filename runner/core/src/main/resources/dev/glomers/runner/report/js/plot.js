@@ -6,7 +6,7 @@ const LINE_SHAPES = ["m-3.5 0a3.5 3.5 0 1 0 7 0a3.5 3.5 0 1 0 -7 0z", "m-3 -3h6v
 const CROSS = "m-4 -4l8 8m0 -8l-8 8";
 const FAILURE_COLOUR = "#e5323e";
 /** Sizes in pixels. */
-const PLOT = {letter: 7, textLine: 18, height: 190, lane: 11, minPanel: 250, margin: 16};
+const PLOT = {letter: 7, textLine: 18, nameLine: 14, left: 52, height: 190, lane: 11, minPanel: 250, margin: 16};
 
 function shape(name, attributes, ...children) {
   const made = document.createElementNS("http://www.w3.org/2000/svg", name);
@@ -20,6 +20,16 @@ const caption = (style, x, y, text, anchor = "start") => shape("text", {class: s
 const paintOf = line => ({fill: LINE_COLOURS[line % LINE_COLOURS.length], stroke: LINE_COLOURS[line % LINE_COLOURS.length]});
 const markerOf = (line, [x, y]) => `M${x} ${y}${LINE_SHAPES[line % LINE_SHAPES.length]}`;
 const clipped = (text, width) => text.length * PLOT.letter <= width ? text : `${text.slice(0, width / PLOT.letter - 1)}…`;
+
+const wrapped = (text, width) => text.match(new RegExp(`\\S.{0,${Math.floor(width / (PLOT.letter + 0.5)) - 1}}(?=\\s|$)|\\S+`, "g")) ?? [];
+const tickText = (tick, metric) => shownMean(tick, metric.unit === "count" ? "ratio" : metric.unit, []);
+
+/** Writes a centred text on as many lines as it needs, and returns their height. */
+function drawCentred(panel, style, text, y, width) {
+  const lines = wrapped(text, width);
+  lines.forEach((line, index) => panel.append(caption(style, width / 2, y + index * PLOT.textLine, clipped(line, width), "middle")));
+  return lines.length * PLOT.textLine;
+}
 
 /** A scale with round ticks. Its function gives the position of a value from 0 to 1, and cuts off what lies outside. */
 function valueScale(values, isLogarithmic) {
@@ -52,63 +62,77 @@ function drawTicks(panel, texts, y, width) {
 }
 
 /** Draws a frame in which numbers run across. Returns its height, and a function that places a value. */
-function frameOfNumbers(panel, {by, lines}, scale, width) {
-  const left = 52, right = width - PLOT.margin, top = PLOT.textLine + 6, bottom = top + PLOT.height;
+function frameOfNumbers(panel, {by, lines, metric}, scale, width) {
+  const left = PLOT.left, right = width - PLOT.margin, top = PLOT.textLine + 6, bottom = top + PLOT.height;
   const span = by.numbers.at(-1) - by.numbers[0] || 1;
   const x = step => left + PLOT.margin + (by.numbers[step] - by.numbers[0]) / span * (right - left - 2 * PLOT.margin);
   const y = value => bottom - scale.share(value) * PLOT.height;
   for (const tick of scale.ticks) {
-    panel.append(segment("line", [left, y(tick)], [right, y(tick)]), caption("quiet", left - 5, y(tick) + 4, shown(tick), "end"));
+    panel.append(segment("line", [left, y(tick)], [right, y(tick)]), caption("quiet", left - 5, y(tick) + 4, tickText(tick, metric), "end"));
   }
   drawTicks(panel, by.values.map((value, step) => [x(step), clipped(value, 200)]), bottom + PLOT.textLine, width);
-  panel.append(caption("quiet", (left + right) / 2, bottom + 2 * PLOT.textLine, by.title, "middle"));
+  const titleHeight = drawCentred(panel, "quiet", by.title, bottom + 2 * PLOT.textLine, width);
   const dodge = line => lines && lines.labels.length <= LINE_COLOURS.length ? 4 * line - 2 * (lines.labels.length - 1) : 0;
-  return {height: bottom + 2.5 * PLOT.textLine, place: (step, line, value, shift = 0) => [x(step) + dodge(line) + shift, y(value)]};
+  return {height: bottom + 1.5 * PLOT.textLine + titleHeight, place: (step, line, value, shift = 0) => [x(step) + dodge(line) + shift, y(value)]};
 }
 
-/** The same for a trade-off: each configuration stands at its mean of a second metric, and has its name beside it. */
+/** Writes each name at the nearest free place beside its position. A name without such a place is only in the table. */
+function drawNames(panel, names, width) {
+  const taken = names.map(({position: [x, y]}) => ({left: x - 6, right: x + 6, y}));
+  const isFree = box => box.left >= PLOT.left && box.right <= width && box.y > PLOT.textLine && box.y < PLOT.textLine + PLOT.height
+    && taken.every(other => other.right < box.left || box.right < other.left || Math.abs(other.y - box.y) >= PLOT.nameLine);
+  for (const {name, position: [x, y]} of names) {
+    const text = clipped(name, 0.5 * width), length = text.length * PLOT.letter;
+    const box = [0, -1, 1, -2, 2, -3, 3, -4, 4]
+      .flatMap(line => [x + 10, x - 10 - length].map(left => ({left, right: left + length, y: y + line * (PLOT.nameLine + 1)}))).find(isFree);
+    if (!box) continue;
+    taken.push(box);
+    const isRight = box.left > x, end = isRight ? box.left : box.right;
+    if (box.y !== y) panel.append(segment("axis", [x, y], [end, box.y]));
+    panel.append(caption("name", end, box.y + 4, text, isRight ? "start" : "end"));
+  }
+}
+
+/** A frame for a trade-off: each configuration stands at its mean of a second metric, and has its name beside it. */
 function frameOfMetric(panel, view, scale, width, points) {
   const {ticks} = valueScale(view.points.map(point => point.across ?? 0), false);
   // The axis has the ticks, and between them an unlabelled step for each configuration.
   const numbers = [...ticks.slice(0, -1), ...points.map(point => point.across), ticks.at(-1)];
-  const values = [...ticks.slice(0, -1).map(tick => shown(tick)), ...points.map(() => ""), shown(ticks.at(-1))];
-  const frame = frameOfNumbers(panel, {by: {numbers, values, title: `${view.against.title}, mean of the repeats`}}, scale, width);
+  const texts = ticks.map(tick => tickText(tick, view.against));
+  const values = [...texts.slice(0, -1), ...points.map(() => ""), texts.at(-1)];
+  const frame = frameOfNumbers(panel, {by: {numbers, values, title: view.against.title}, metric: view.metric}, scale, width);
   const stepOf = (step, line) => ticks.length - 1 + points.findIndex(point => point.step === step && point.line === line);
   const place = (step, line, value, shift) => frame.place(stepOf(step, line), line, value, shift);
-  for (const point of points) {
-    const [x, y] = place(point.step, point.line, point.mean), isLeft = x < 0.7 * width;
-    panel.append(caption("", x + (isLeft ? 10 : -10), y + 4, clipped(view.by.labels[point.step], 0.3 * width), isLeft ? "start" : "end"));
-  }
+  drawNames(panel, points.map(point => ({name: view.by.labels[point.step], position: place(point.step, point.line, point.mean)})), width);
   return {height: frame.height, place};
 }
 
-/** The same for values without an order, which get a row each. */
-function frameOfRows(panel, {by, lines}, scale, width) {
-  const left = Math.min(0.45 * width, 10 + PLOT.letter * Math.max(...by.labels.map(label => label.length)));
-  const right = width - PLOT.margin, top = PLOT.textLine + 2;
-  const lanes = 1 + (lines?.labels.length ?? 1), row = Math.max(PLOT.lane * lanes, 0.6 * PLOT.height / by.labels.length);
+/** A frame for values without an order, which get a row each. Long labels stand above their rows. */
+function frameOfRows(panel, {by, lines, metric}, scale, width) {
+  const longest = 10 + PLOT.letter * Math.max(...by.labels.map(label => label.length)), isBeside = longest <= 0.45 * width;
+  const left = isBeside ? longest : PLOT.margin, right = width - PLOT.margin, top = PLOT.textLine + 2, head = isBeside ? 0 : PLOT.nameLine;
+  const lanes = 1 + (lines?.labels.length ?? 1), row = head + Math.max(PLOT.lane * lanes, 0.6 * PLOT.height / by.labels.length);
   const bottom = top + row * by.labels.length;
   const x = value => left + scale.share(value) * (right - left);
+  const y = (step, line) => top + row * step + head + (row - head) * (line + 1) / lanes;
   scale.ticks.forEach(tick => panel.append(segment("line", [x(tick), top], [x(tick), bottom])));
-  drawTicks(panel, scale.ticks.map(tick => [x(tick), shown(tick)]), bottom + PLOT.textLine, width);
+  drawTicks(panel, scale.ticks.map(tick => [x(tick), tickText(tick, metric)]), bottom + PLOT.textLine, width);
   by.labels.forEach((label, step) => panel.append(
-    caption("", left - 8, top + (step + 0.5) * row + 4, clipped(label, left - 8), "end"),
+    isBeside ? caption("", left - 8, top + (step + 0.5) * row + 4, label, "end") : caption("name", 0, top + step * row + head, clipped(label, width)),
     segment("line row", [0, top + (step + 1) * row], [right, top + (step + 1) * row])));
-  return {height: bottom + 1.5 * PLOT.textLine, place: (step, line, value, shift = 0) => [x(value), top + row * (step + (line + 1) / lanes) + shift]};
+  return {height: bottom + 1.5 * PLOT.textLine, place: (step, line, value, shift = 0) => [x(value), y(step, line) + shift]};
 }
 
-/** Draws one configuration: its limits, its mean with the interval, the line from the previous one, and its dots. */
-function drawPoint(panel, point, previous, place, {ticks}) {
+/** Draws one configuration: its limits, its mean, the line from the previous one, and its dots. */
+function drawPoint(panel, point, previous, place) {
   const at = (value, shift) => place(point.step, point.line, value, shift);
   const before = value => place(previous.step, point.line, value);
   const group = shape("g", paintOf(point.line));
-  for (const limit of point.limits) {
-    group.append(segment("limit", previous?.limits.includes(limit) ? before(limit) : at(limit, -12), at(limit, 12)));
+  for (const limit of point.drawnLimits) {
+    group.append(segment("limit", previous?.drawnLimits.includes(limit) ? before(limit) : at(limit, -12), at(limit, 12)));
   }
   if (point.mean !== null) {
     if (previous && previous.mean !== null) group.append(segment("mean", before(previous.mean), at(point.mean)));
-    const low = point.mean - point.margin, high = point.mean + point.margin;
-    if (point.margin !== null) group.append(segment(low < ticks[0] || high > ticks.at(-1) ? "interval cut" : "interval", at(low), at(high)));
     group.append(segment("mean", at(point.mean, -6), at(point.mean, 6)));
   }
   point.dots.forEach((dot, index) => {
@@ -129,13 +153,10 @@ function drawLegend(svg, view, width) {
     x += length;
     return x - length;
   };
-  const letters = Math.floor(width / (PLOT.letter + 0.5));
-  for (const part of view.title.match(new RegExp(`\\S.{0,${letters}}(?=\\s|$)|\\S+`, "g"))) {
-    svg.append(caption("head", advance(width), y, part));
-  }
+  wrapped(view.title, width).forEach(part => svg.append(caption("head", advance(width), y, clipped(part, width))));
   view.lines?.labels.forEach((label, line) => {
     const left = advance(label.length * PLOT.letter + 28);
-    svg.append(shape("path", {...paintOf(line), d: markerOf(line, [left + 5, y - 4])}), caption("", left + 14, y, label));
+    svg.append(shape("path", {...paintOf(line), d: markerOf(line, [left + 5, y - 4])}), caption("", left + 14, y, clipped(label, width - 14)));
   });
   return y + 8;
 }
@@ -150,12 +171,12 @@ function plot(view, width) {
   const top = drawLegend(svg, view, width);
   let height = top;
   titles.forEach((title, index) => {
-    const panel = shape("g", {class: "facet"}, caption("", width / columns / 2, 14, title, "middle"));
+    const panel = shape("g", {class: "facet"}, caption("", width / columns / 2, 14, clipped(title, width / columns), "middle"));
     const points = view.points.filter(point => point.panel === index && (!view.against || point.across !== null && point.mean !== null));
     const frame = frameOf(panel, view, scale, width / columns, points);
     points.forEach((point, place) => {
       const previous = isOrdered && points[place - 1]?.line === point.line ? points[place - 1] : null;
-      drawPoint(panel, point, previous, frame.place, scale);
+      drawPoint(panel, point, previous, frame.place);
     });
     const y = top + Math.floor(index / columns) * frame.height;
     panel.setAttribute("transform", `translate(${index % columns * width / columns} ${y})`);

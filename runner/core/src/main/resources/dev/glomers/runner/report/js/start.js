@@ -1,6 +1,4 @@
+// The last script of every page. The parts of the page have drawn themselves by now.
 startTheme();
-startNodes();
-startTable();
-startMarks();
-startCharts();
-startDetail();
+startCsv();
+startAddress();

@@ -1,145 +1,107 @@
-// The table of cells: sort, filter, choose columns, copy. The charts show the rows that it shows.
+// The table of tests, which the reader can filter and sort, with a choice of columns.
 
-const number = (name, unit, value, small = "") => ({name, small, words: false, value, text: cell => shown(value(cell), unit)});
-const words = (name, text, long = false) => ({name, small: "", words: true, long, value: text, text});
+/** A column has a value for the filter, the order and the CSV, which is null if it is missing, and a text for people. */
+const numbers = (name, unit, value, suffix) => ({name, unit, suffix, value, text: cell => shown(value(cell), unit)});
+const words = (name, value) => ({name, words: true, value, text: cell => value(cell) ?? NOTHING});
+/** A word alone in the filter looks for the values of these columns. */
+const names = (name, value) => ({...words(name, value), isName: true});
 
-const OUR_COLUMNS = new Set(["test", "status", "outcome", "took", "seed used", "reused from", "engine", "harness", "explanation", "warnings", ...run.metrics.map(metric => metric.name)]);
-/** A parameter called like a column of ours steps aside, as in cells.csv. */
-const columnName = parameter => OUR_COLUMNS.has(parameter) ? `param:${parameter}` : parameter;
+const OUR_COLUMNS = new Set(["test", "case", "status", "outcome", "took", "seed used", "reused from", "engine", "harness", "explanation", "warnings",
+  ...run.metrics.map(metric => metric.name)]);
 
-const table = {
-  columns: [
-    words("test", labelOf),
-    words("status", cell => `${markOf(cell).sign} ${statusOf(cell)}`),
-    words("outcome", cell => run.cells.expectations[cell].length ? word(run.cells.outcome[cell]) : NOTHING),
-    ...run.parameters.map((parameter, place) => parameter.numeric
-      ? {...words(columnName(parameter.name), cell => valueOf(cell, place)), words: false, value: cell => Number(valueOf(cell, place))}
-      : words(columnName(parameter.name), cell => valueOf(cell, place))),
-    ...run.metrics.map((metric, place) => ({...number(metric.name, metric.unit, cell => figureOf(cell, place), metric.suffix), metric: metric.name,
-      text: cell => shownMetric(cell, place)})),
-    {...number("took", "ratio", cell => run.cells.seconds[cell], "s")},
-    words("seed used", cell => `${run.cells.seed[cell] ?? NOTHING}`),
-    words("reused from", cell => word(run.cells.reusedFrom[cell])),
-    words("engine", cell => word(run.cells.engine[cell])),
-    words("harness", cell => word(run.cells.harness[cell])),
-    words("explanation", cell => run.cells.explanation[cell], true),
-    words("warnings", cell => run.cells.warnings[cell].join("; "), true),
-  ],
-  shownColumns: new Set(),
-  sortedBy: null,
-  descending: false,
-  filter: "",
-  mark: "",
-  rows: everyCell,
-};
-
-function chooseFirstColumns() {
-  const first = new Set(["test", "status", "outcome", "msgs-per-op", "ok-fraction", "stable-latency.p50", "stable-latency.p95",
-    "stable-latency.max", "op-latency.p50", "op-latency.max", "lost-count", "took", "reused from", ...document.getElementById("overview")?.dataset.metrics?.split(" ") ?? []]);
-  const telling = column => new Set(everyCell.map(column.text)).size > 1;
-  for (const column of table.columns) {
-    const has = everyCell.some(cell => column.text(cell) !== NOTHING && column.text(cell) !== "");
-    if (column.name === "test" || column.name === "status" || (first.has(column.name) && has && (column.metric || telling(column)))) {
-      table.shownColumns.add(column.name);
-    }
-  }
+function parameterColumn(parameter, place) {
+  // A parameter called like a column of ours steps aside, as in cells.csv.
+  const name = OUR_COLUMNS.has(parameter.name) ? `param:${parameter.name}` : parameter.name;
+  const column = names(name, cell => valueOf(cell, place) === NOTHING ? null : valueOf(cell, place));
+  return parameter.numeric ? {...column, words: false, isName: false, value: cell => Number(valueOf(cell, place))} : column;
 }
 
-const comparisons = {"<": (a, b) => a < b, "<=": (a, b) => a <= b, ">": (a, b) => a > b, ">=": (a, b) => a >= b, "=": (a, b) => a === b};
+const COLUMNS = [
+  names("test", labelOf),
+  {...names("status", statusOf), text: cell => `${markOf(cell).sign} ${statusOf(cell)}`},
+  names("outcome", cell => run.cells.expectations[cell].length ? word(run.cells.outcome[cell]) : null),
+  names("case", cell => word(run.cells.name[cell]) || null),
+  ...run.parameters.map(parameterColumn),
+  ...run.metrics.map((metric, place) =>
+    ({...numbers(metric.name, metric.unit, cell => figureOf(cell, place), metric.suffix), metric: metric.name, text: cell => shownMetric(cell, place)})),
+  numbers("took", "seconds", cell => run.cells.seconds[cell], "s"),
+  words("seed used", cell => run.cells.seed[cell]),
+  words("reused from", cell => word(run.cells.reusedFrom[cell]) || null),
+  names("engine", cell => word(run.cells.engine[cell])),
+  words("harness", cell => word(run.cells.harness[cell])),
+  {...words("explanation", cell => run.cells.explanation[cell] || null), long: true},
+  {...words("warnings", cell => run.cells.warnings[cell].join("; ") || null), long: true},
+];
 
-/** One word of the filter: `star`, `-partition`, `node-count=25`, `msgs-per-op<5`. */
-function condition(token) {
-  const comparison = /^([\w.-]+?)(<=|>=|<|>|=)(.+)$/.exec(token);
-  const column = comparison && table.columns.find(candidate => candidate.name === comparison[1]);
-  if (column) {
-    const [, , sign, wanted] = comparison;
-    if (column.words) return cell => column.text(cell).toLowerCase().includes(wanted.toLowerCase());
-    return cell => column.value(cell) !== null && comparisons[sign](column.value(cell), Number(wanted));
-  }
-  const without = token.startsWith("-") && token.length > 1;
-  const sought = (without ? token.slice(1) : token).toLowerCase();
-  return cell => haystack(cell).includes(sought) !== without;
+const tests = addressPart("tests");
+
+function firstColumns() {
+  const wanted = new Set(["outcome", "msgs-per-op", "ok-fraction", "stable-latency.p50", "stable-latency.p95", "stable-latency.max",
+    "op-latency.p50", "op-latency.max", "lost-count", "took", "reused from", ...document.getElementById("overview")?.dataset.metrics?.split(" ") ?? []]);
+  const isTelling = column => column.metric || new Set(everyCell.map(column.text)).size > 1;
+  return COLUMNS.filter((column, place) => place < 2 || wanted.has(column.name) && isTelling(column));
 }
 
-const haystacks = [];
-const haystack = cell => haystacks[cell] ??= [labelOf(cell), statusOf(cell), word(run.cells.outcome[cell]),
-  ...run.parameters.map((parameter, place) => `${parameter.name}=${valueOf(cell, place)}`), run.cells.explanation[cell],
-  ...run.cells.warnings[cell]].join(" ").toLowerCase();
+/** The address names the columns that differ from the first ones. */
+function shownColumns(chosen) {
+  const first = firstColumns();
+  return COLUMNS.filter((column, place) => place === 0 || first.includes(column) !== chosen.getAll("column").includes(column.name));
+}
 
-function chooseRows() {
-  const conditions = table.filter.split(/\s+/).filter(Boolean).map(condition);
-  if (table.mark) conditions.push(cell => markOf(cell).name === table.mark);
-  table.rows = everyCell.filter(cell => conditions.every(holds => holds(cell)));
-  const column = table.columns.find(candidate => candidate.name === table.sortedBy);
-  if (!column) return;
-  const missing = value => value === null || value === undefined || value === NOTHING || Number.isNaN(value);
-  const order = (a, b) => column.words ? String(a).localeCompare(String(b), "en", {numeric: true}) : a - b;
-  table.rows.sort((one, other) => {
+function sortedCells(cells, chosen) {
+  const column = COLUMNS.find(candidate => sortOrder(chosen, candidate.name) !== "none");
+  if (!column) return cells;
+  const sign = sortOrder(chosen, column.name) === "descending" ? -1 : 1;
+  return [...cells].sort((one, other) => {
     const a = column.value(one), b = column.value(other);
     // What is missing comes last either way.
-    if (missing(a) || missing(b)) return missing(a) - missing(b);
-    return (table.descending ? -1 : 1) * order(a, b);
+    if (a === null || b === null) return (a === null) - (b === null);
+    return sign * (column.words ? a.localeCompare(b, "en", {numeric: true}) : a - b);
   });
 }
 
-function sortBy(name) {
-  if (table.sortedBy !== name) Object.assign(table, {sortedBy: name, descending: false});
-  else if (!table.descending) table.descending = true;
-  else Object.assign(table, {sortedBy: null, descending: false});
-  drawTable();
-  document.querySelector(`#table button[data-column="${CSS.escape(name)}"]`)?.focus();
-}
-
-function heading(column) {
-  const sorted = table.sortedBy === column.name;
-  const arrow = sorted ? (table.descending ? " ↓" : " ↑") : "";
-  return element("th", {scope: "col", class: column.words ? "words" : null, "aria-sort": sorted ? (table.descending ? "descending" : "ascending") : "none"},
-    element("button", {type: "button", "data-column": column.name, onclick: () => sortBy(column.name)},
-      column.name, ...(column.small ? [element("small", {}, ` ${column.small}`)] : []), arrow));
+function heading(column, chosen) {
+  const order = sortOrder(chosen, column.name);
+  const sort = () => {
+    tests.choose(nextSortOrder(chosen, column.name));
+    document.querySelector(`#table button[data-column="${CSS.escape(column.name)}"]`).focus();
+  };
+  return element("th", {scope: "col", class: column.words ? "words" : null, "aria-sort": order, "data-value": column.name},
+    element("button", {type: "button", "data-column": column.name, onclick: sort},
+      column.name, ...(column.suffix ? [element("small", {}, ` ${column.suffix}`)] : []), {ascending: " ↑", descending: " ↓", none: ""}[order]));
 }
 
 /** To the cell's page, and to what is in this file of it. */
 const cellLinks = cell => [element("a", {href: pageOf(cell)}, labelOf(cell)),
   ...(hasPage(cell) ? [" ", element("a", {href: `#c${cell}`, class: "glance", title: "at a glance", "aria-label": `${labelOf(cell)} at a glance`}, "…")] : [])];
 
-function drawTable() {
-  chooseRows();
-  const columns = table.columns.filter(column => table.shownColumns.has(column.name));
-  const body = table.rows.map(cell => {
-    const missed = new Set(expectationsOf(cell).filter(held => !held.met).map(held => held.metric));
-    return element("tr", {}, ...columns.map(column => element("td", {
-      class: [column.words && "words", column.long && "long", missed.has(column.metric) && "missed"].filter(Boolean).join(" ") || null,
-    }, ...(column.name === "test" ? cellLinks(cell) : [column.text(cell)]))));
-  });
-  document.querySelector("#table thead").replaceChildren(element("tr", {}, ...columns.map(heading)));
-  document.querySelector("#table tbody").replaceChildren(...body);
-  const shown = table.rows.length === cellCount ? "" : `${table.rows.length} of `;
-  document.getElementById("row-count").textContent = `${shown}${cellCount} ${cellCount === 1 ? "test" : "tests"}`;
+function rowOf(cell, columns) {
+  const missed = new Set(expectationsOf(cell).filter(held => !held.met).map(held => held.metric));
+  return element("tr", {}, ...columns.map(column => element("td", {
+    class: [column.words && "words", column.long && "long", missed.has(column.metric) && "missed"].filter(Boolean).join(" ") || null,
+    "data-value": column.value(cell) ?? "",
+  }, ...(column.name === "test" ? cellLinks(cell) : [column.text(cell)]))));
 }
 
-const shownTable = () => {
-  const columns = table.columns.filter(column => table.shownColumns.has(column.name));
-  return [columns.map(column => column.name + (column.small ? ` ${column.small}` : "")), ...table.rows.map(cell => columns.map(column => column.text(cell)))];
-};
-const formula = /^\s*[=+\-@|%]/, plainNumber = /^[+-]?[\d,.]+$/;
-const csvField = text => {
-  const harmless = formula.test(text) && !plainNumber.test(text) ? `'${text}` : text;
-  return /[",\r\n]/.test(harmless) ? `"${harmless.replaceAll('"', '""')}"` : harmless;
-};
-const asCsv = () => shownTable().map(row => row.map(csvField).join(",")).join("\r\n") + "\r\n";
-const markdownRow = row => `| ${row.map(text => text.replace(/[\\`*_[\]<>|#~&!]/g, "\\$&").replace(/\s+/g, " ")).join(" | ")} |`;
-const asMarkdown = () => {
-  const [head, ...rows] = shownTable();
-  return [markdownRow(head), markdownRow(head.map(() => "---")), ...rows.map(markdownRow)].join("\n") + "\n";
-};
+function selectionOf(chosen) {
+  const {cells, remark} = filtered(COLUMNS, chosen.get("filter") ?? "");
+  const mark = run.marks.find(each => each.name === chosen.get("outcome") && everyCell.some(cell => markOf(cell) === each));
+  return {columns: shownColumns(chosen), rows: sortedCells(cells.filter(cell => !mark || markOf(cell) === mark), chosen), mark, remark};
+}
+
+function asMarkdown({columns, rows}) {
+  const line = texts => `| ${texts.map(text => text.replace(/[\\`*_[\]<>|#~&!]/g, "\\$&").replace(/\s+/g, " ")).join(" | ")} |\n`;
+  const head = columns.map(column => column.name + (column.suffix ? ` ${column.suffix}` : ""));
+  return [head, head.map(() => "---"), ...rows.map(cell => columns.map(column => column.text(cell)))].map(line).join("");
+}
 
 function columnChoice() {
-  const boxes = table.columns.slice(1).map(column => element("label", {},
-    element("input", {type: "checkbox", checked: table.shownColumns.has(column.name), onchange: event => {
-      if (event.target.checked) table.shownColumns.add(column.name);
-      else table.shownColumns.delete(column.name);
-      drawTable();
-    }}), column.name));
+  const turn = name => {
+    const turned = tests.read().getAll("column");
+    tests.choose({column: turned.includes(name) ? turned.filter(other => other !== name) : [...turned, name]});
+  };
+  const boxes = COLUMNS.slice(1).map(({name}) =>
+    element("label", {}, element("input", {type: "checkbox", value: name, autocomplete: "off", onchange: () => turn(name)}), name));
   const details = element("details", {class: "columns"}, element("summary", {}, "columns"), element("div", {}, ...boxes));
   details.addEventListener("keydown", event => {
     if (event.key !== "Escape") return;
@@ -150,20 +112,36 @@ function columnChoice() {
   return details;
 }
 
+/** All that is typed without leaving the field is one step for Back. */
+function filterField() {
+  let isTyping = false;
+  addEventListener("popstate", () => { isTyping = false; });
+  return element("input", {
+    type: "search", autocomplete: "off", placeholder: "filter: status=valid -partition msgs-per-op<5", "aria-label": "filter the tests",
+    onblur: () => { isTyping = false; },
+    oninput: event => {
+      tests.choose({filter: event.target.value || null}, isTyping);
+      isTyping = true;
+    },
+  });
+}
+
 function startTable() {
-  chooseFirstColumns();
-  const controls = document.getElementById("table-controls");
+  const controls = document.getElementById("table-controls"), table = document.getElementById("table"), field = filterField();
   const marks = run.marks.filter(mark => everyCell.some(cell => markOf(cell) === mark)).map(mark => [mark.name, `${mark.sign} ${mark.meaning}`]);
-  controls.append(
-    element("input", {type: "search", placeholder: "filter: star -partition msgs-per-op<5", "aria-label": "filter the tests", oninput: event => {
-      table.filter = event.target.value;
-      drawTable();
-    }}),
-    choice("outcome", [["", "all"], ...marks], "", value => { table.mark = value; drawTable(); }),
-    columnChoice(),
-    element("button", {type: "button", onclick: event => copy(event.target, asCsv())}, "copy as CSV"),
-    element("button", {type: "button", onclick: event => copy(event.target, asMarkdown())}, "copy as Markdown"),
-    element("span", {id: "row-count", role: "status", class: "quiet"}));
+  const outcome = choice("outcome", [["", "all"], ...marks], "", value => tests.choose({outcome: value || null}));
+  const count = element("span", {id: "row-count", role: "status", class: "quiet"}), remarks = element("p", {id: "filter-remark", role: "status"});
+  controls.append(field, outcome, columnChoice(),
+    element("button", {type: "button", onclick: event => copy(event.target, asMarkdown(selectionOf(tests.read())))}, "Copy as Markdown"), count, remarks);
   controls.hidden = false;
-  drawTable();
+  tests.follow(chosen => {
+    const {columns, rows, mark, remark} = selectionOf(chosen), filter = chosen.get("filter") ?? "";
+    if (field.value !== filter) field.value = filter;
+    outcome.lastChild.value = mark?.name ?? "";
+    controls.querySelectorAll("[type=checkbox]").forEach(box => { box.checked = columns.some(column => column.name === box.value); });
+    table.tHead.replaceChildren(element("tr", {}, ...columns.map(column => heading(column, chosen))));
+    table.tBodies[0].replaceChildren(...rows.map(cell => rowOf(cell, columns)));
+    count.textContent = `${rows.length === cellCount ? "" : `${rows.length} of `}${cellCount} ${cellCount === 1 ? "test" : "tests"}`;
+    remarks.textContent = remark;
+  });
 }

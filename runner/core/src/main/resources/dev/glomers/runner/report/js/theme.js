@@ -1,25 +1,45 @@
-// Light, dark, or as the system has it.
+// Light, dark, or as the system has it. Firefox gives each file a storage of its own, and the diagram of messages has none.
+// So a link to another page also carries the choice, as ?theme=dark.
 
 const THEMES = ["auto", "light", "dark"];
 const remembered = {
   read: () => { try { return localStorage.getItem("glomers-theme"); } catch { return null; } },
   write: theme => { try { localStorage.setItem("glomers-theme", theme); } catch { /* not kept, then */ } },
 };
+/** Null until the reader chooses one. */
+let chosenTheme = null;
 
-function setTheme(theme) {
-  if (theme === "auto") delete document.documentElement.dataset.theme;
-  else document.documentElement.dataset.theme = theme;
-  const button = document.getElementById("theme");
-  button.textContent = `theme: ${theme}`;
-  button.onclick = () => {
-    const next = THEMES[(THEMES.indexOf(theme) + 1) % THEMES.length];
-    remembered.write(next);
-    setTheme(next);
-  };
+function showTheme(theme) {
+  if (THEMES.includes(theme)) chosenTheme = theme;
+  document.documentElement.dataset.theme = chosenTheme ?? "auto";
+  document.getElementById("theme").textContent = `theme: ${chosenTheme ?? "auto"}`;
+}
+
+function chooseTheme(theme) {
+  remembered.write(theme);
+  showTheme(theme);
+}
+
+function passThemeOn(event) {
+  const link = event.target.closest("a[href]:not([href^='#'], [download])");
+  if (!link || !chosenTheme) return;
+  const target = new URL(link.getAttribute("href"), location.href);
+  if (target.protocol !== location.protocol || target.host !== location.host || !/(\.html|\/)$/.test(target.pathname)) return;
+  target.searchParams.set("theme", chosenTheme);
+  link.setAttribute("href", target.href);
 }
 
 function startTheme() {
-  const theme = remembered.read();
-  setTheme(THEMES.includes(theme) ? theme : "auto");
-  document.getElementById("theme").hidden = false;
+  const button = document.getElementById("theme"), address = new URL(location.href), passed = address.searchParams.get("theme");
+  if (THEMES.includes(passed)) {
+    chooseTheme(passed);
+    // Otherwise, Back would undo a later choice, and a shared address would impose this one.
+    address.searchParams.delete("theme");
+    history.replaceState(history.state, "", address);
+  }
+  showTheme(remembered.read());
+  addEventListener("pageshow", () => showTheme(remembered.read()));
+  for (const type of ["click", "auxclick", "contextmenu"]) addEventListener(type, passThemeOn, {capture: true});
+  button.addEventListener("click", () => chooseTheme(THEMES[(THEMES.indexOf(chosenTheme ?? "auto") + 1) % THEMES.length]));
+  button.hidden = false;
 }

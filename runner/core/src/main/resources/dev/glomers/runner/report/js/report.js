@@ -1,0 +1,5 @@
+startNodes();
+startTable();
+startMarks();
+startCharts();
+startDetail();
