@@ -36,12 +36,14 @@ public record JUnitXml(Run run, Markup xml) {
 
     /** A whole file with one suite, which has these test cases. */
     public static String suite(RunManifest run, Counts counts, Duration spent, Markup cases) {
-        Markup attributes = new Markup()
-                .add(" tests=\"$\" failures=\"$\" errors=\"$\"", counts.tests(), counts.failures(), counts.errors())
-                .add(" skipped=\"$\" time=\"$\"", counts.skipped(), seconds(spent));
+        Markup totals = new Markup()
+                .add(" tests=\"$\" failures=\"$\" errors=\"$\"", counts.tests(), counts.failures(), counts.errors());
         Markup suite = new Markup()
                 .raw("<?xml version=\"1.0\" encoding=\"UTF-8\"?>")
-                .add("<testsuites$>\n<testsuite name=\"$\"$", attributes, run.experiment(), attributes)
+                .add("<testsuites$ time=\"$\">\n", totals, seconds(spent))
+                .add("<testsuite name=\"$\"$", run.experiment(), totals)
+                // The schema of Jenkins' xUnit plugin allows this count only on a single suite.
+                .add(" skipped=\"$\" time=\"$\"", counts.skipped(), seconds(spent))
                 .add(" timestamp=\"$\">\n<properties>", run.start())
                 .add("<property name=\"question\" value=\"$\"/>", run.question())
                 .add("<property name=\"engine\" value=\"$\"/>", run.engine())

@@ -71,6 +71,7 @@ final class CiReportsIT {
     void aCellIsATestThatFailsBreaksOrIsSkipped() throws Exception {
         Element suite = suite(oneOfEach());
         assertEquals("trial", suite.getAttribute("name"));
+        assertFalse(((Element) suite.getParentNode()).hasAttribute("skipped"), "Jenkins would refuse the file");
         assertEquals(
                 "6 tests, 2 failures, 2 errors, 1 skipped",
                 "%s tests, %s failures, %s errors, %s skipped"
