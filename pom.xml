@@ -140,8 +140,9 @@
     <maelstrom.skip>false</maelstrom.skip>
     <!-- Whether the build fails without a Docker daemon, or if something for the image cannot be downloaded. -->
     <maelstrom.required>false</maelstrom.required>
-    <!-- The cells to run on Maelstrom, as for glomers run, and options for glomers image build. -->
-    <maelstrom.only>*,repeat=1*</maelstrom.only>
+    <!-- Whether the simulator runs the matrix too, with Maelstrom's faults, for a comparison of the engines. -->
+    <matrix.both-engines>false</matrix.both-engines>
+    <!-- Options for glomers image build. -->
     <maelstrom.image-options/>
     <!-- Allows -am with -Dtest: the other modules have no test of that name. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
@@ -738,7 +739,7 @@
             <configuration>
               <skip>${matrix.skip}</skip>
               <target>
-                <echo level="info" message="On two cores, the tests take 4 to 8 minutes, and the matrix on Maelstrom about as long again."/>
+                <echo level="info" message="On two cores, the tests take 4 to 8 minutes, and the matrix on Maelstrom about 10."/>
                 <echo level="info" message="-Dmaelstrom.skip leaves Maelstrom out. ./glomers run matrix takes a minute or two, on the simulator."/>
               </target>
             </configuration>
@@ -1066,13 +1067,13 @@
       </build>
     </profile>
     <profile>
-      <!-- In place of the tests, runs all repeats of the matrix on both engines, and fails if Maelstrom can't run. -->
+      <!-- In place of the tests, runs the matrix on both engines, and fails if Maelstrom can't run. -->
       <id>maelstrom</id>
       <properties>
         <skipTests>true</skipTests>
         <matrix.skip>false</matrix.skip>
         <maelstrom.required>true</maelstrom.required>
-        <maelstrom.only>*</maelstrom.only>
+        <matrix.both-engines>true</matrix.both-engines>
       </properties>
     </profile>
     <profile>

@@ -200,7 +200,7 @@
                       resultproperty="status">
                   <arg value="--maelstrom=required" if:true="${maelstrom.required}"/>
                   <arg value="--maelstrom=skip" if:true="${maelstrom.skip}"/>
-                  <arg value="--only=${maelstrom.only}"/>
+                  <arg value="--both-engines" if:true="${matrix.both-engines}"/>
                   <arg value="--summary=${project.build.directory}/matrix-summary.txt"/>
                   <arg line="${maelstrom.image-options}"/>
                 </exec>

@@ -1,9 +1,11 @@
 package dev.glomers.runner;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.text.Normalizer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,22 +20,30 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
 /**
- * The last lines of {@code ./mvnw verify}: what was tested, what was skipped and how to get it, and where the reports of
- * the matrix are. It runs with only the JDK and the test classes.
+ * The last lines of {@code ./mvnw verify}: what was tested, what was skipped and how to get it, what the matrix has
+ * found, and where its report is. It runs with only the JDK and the test classes.
  *
  * @param start when the build began; older files are those of other builds
  */
 public record BuildSummary(Path project, Instant start, boolean wereLintersSkipped, int columns) {
-    private static final int SCREEN_LINES = 25;
+    /** For the count of the tests, their failures and the reasons for skips. */
+    private static final int MAX_LINES_ON_TESTS = 20;
+
     private static final int LOG_COLUMNS = 100;
     private static final int MAX_FAILURES = 5;
     private static final String ALL_SKIPS = "runner/target/skipped-tests.txt";
 
+    /** The signs of findings, in a form that a terminal shows in any locale. */
+    private static final Map<String, String> IN_ASCII =
+            Map.of("−", "-", "–", "-", "×", "x", "≈", "~", "≤", "<=", "≥", ">=", "→", "->", "±", "+/-", "μ", "u", "·", "-");
+
     public static void main(String[] arguments) throws IOException {
+        // A path needs the bytes of its name, whatever the locale.
+        PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         new BuildSummary(
                         Path.of(arguments[0]), Instant.parse(arguments[1]), Boolean.parseBoolean(arguments[2]), width())
                 .lines()
-                .forEach(System.out::println);
+                .forEach(out::println);
     }
 
     private static int width() {
@@ -57,17 +67,16 @@ public record BuildSummary(Path project, Instant start, boolean wereLintersSkipp
             lines.add(totals(suites));
             failures(suites).limit(MAX_FAILURES).forEach(failure -> lines.addAll(folded(failure)));
         }
-        List<String> ending = ending();
         List<String> skips = skips(suites);
         for (String skip : skips) {
-            if (lines.size() + folded(skip).size() + ending.size() >= SCREEN_LINES) {
+            if (lines.size() + folded(skip).size() >= MAX_LINES_ON_TESTS) {
                 Files.write(project.resolve(ALL_SKIPS), skips);
                 lines.add("More reasons for skipped tests are in " + ALL_SKIPS);
                 break;
             }
             lines.addAll(folded(skip));
         }
-        lines.addAll(ending);
+        lines.addAll(ending());
         return lines;
     }
 
@@ -87,19 +96,32 @@ public record BuildSummary(Path project, Instant start, boolean wereLintersSkipp
 
     /** Prefers the end of a sentence, so that a command stays on one line. A line with only a path stays whole. */
     private List<String> folded(String text) {
+        if (text.strip().startsWith("/")) {
+            return List.of(text);
+        }
         List<String> lines = new ArrayList<>();
-        String rest = text;
+        String indent = text.startsWith("  ") ? "    " : "  ";
+        String rest = withAsciiSigns(text);
         while (rest.length() > columns && !rest.strip().startsWith("/")) {
             int sentenceEnd = rest.lastIndexOf(". ", columns - 1) + 1;
             int end = sentenceEnd > 0 ? sentenceEnd : rest.lastIndexOf(' ', columns);
-            if (end <= "  ".length()) {
+            if (end <= indent.length()) {
                 break;
             }
             lines.add(rest.substring(0, end));
-            rest = "  " + rest.substring(end).strip();
+            rest = indent + rest.substring(end).strip();
         }
         lines.add(rest);
         return lines;
+    }
+
+    private static String withAsciiSigns(String text) {
+        // This replaces special spaces and the ellipsis.
+        String plain = Normalizer.normalize(text, Normalizer.Form.NFKC);
+        for (Map.Entry<String, String> sign : IN_ASCII.entrySet()) {
+            plain = plain.replace(sign.getKey(), sign.getValue());
+        }
+        return plain;
     }
 
     private boolean isOfThisBuild(Path file) {

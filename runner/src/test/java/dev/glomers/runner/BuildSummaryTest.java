@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.archive.Golden;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -46,7 +47,11 @@ final class BuildSummaryTest {
         write("runner/target/matrix-summary.txt", """
                 Skipped Maelstrom, because no Docker daemon answers at /var/run/docker.sock, or at any other address.
                 The matrix on the simulator: 410 of 410 tests meet their expectations.
-                Open this page, which links to the reports, the CSV files and the comparisons:
+
+                Findings from the simulator:
+                  broadcast: Under kills, the share of requests served changes by −5.7\u00a0points, and the latency rises 1.5 ×.
+
+                The report from the simulator, with the charts and the CSV files:
                   /home/ada/my projects/glomers/results/matrix/20261123T081500Z/report.html
                 """, time);
     }
@@ -54,6 +59,7 @@ final class BuildSummaryTest {
     private void assertScreen(String name, int columns) throws IOException {
         List<String> lines = new BuildSummary(project, START, false, columns).lines();
         assertTrue(lines.stream().allMatch(line -> line.length() <= columns), lines::toString);
+        assertTrue(StandardCharsets.US_ASCII.newEncoder().canEncode(lines.toString()), lines::toString);
         Golden.check("screen-verify-" + name + "-" + columns + ".txt", Files.write(project.resolve("screen"), lines));
     }
 
@@ -89,7 +95,8 @@ final class BuildSummaryTest {
                         .mapToObj("<testcase><skipped message='Tool %s is missing.'/></testcase>"::formatted)
                         .collect(Collectors.joining()));
 
-        assertEquals(25, new BuildSummary(project, START, false, 80).lines().size());
+        List<String> lines = new BuildSummary(project, START, false, 80).lines();
+        assertTrue(lines.get(19).startsWith("More reasons"), lines::toString);
         assertEquals(
                 43,
                 Files.readAllLines(project.resolve("runner/target/skipped-tests.txt"))

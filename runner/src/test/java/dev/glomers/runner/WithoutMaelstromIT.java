@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the script behind {@code ./mvnw verify} does if it gets no image. CompareEnginesIT tests it with one. */
 @Tag("long")
 final class WithoutMaelstromIT {
-    private static final String ONE_CELL = "g-counter,latency=10,nemesis=none,node-count=3,repeat=1";
+    private static final String ONE_CURVE = "g-counter,latency=10,*";
 
     @TempDir
     private Path folder = Path.of("");
@@ -43,7 +43,7 @@ final class WithoutMaelstromIT {
     /** Runs the script behind a proxy that refuses connections, and returns its output. */
     private String run(int exitCode, String... options) throws IOException, InterruptedException {
         List<String> line =
-                new ArrayList<>(List.of("bin/verify-matrix", "--results=" + results(), "--only=" + ONE_CELL));
+                new ArrayList<>(List.of("bin/verify-matrix", "--results=" + results(), "--only=" + ONE_CURVE));
         line.addAll(List.of(options));
         try (Socket proxy = new Socket()) {
             proxy.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
@@ -78,16 +78,17 @@ final class WithoutMaelstromIT {
         assertEquals(2, runs.size());
         for (Path run : runs) {
             assertTrue(PackedCells.areIn(run));
-            assertEquals(3, Archive.read(run).cells().size());
+            assertEquals(12, Archive.read(run).cells().size());
         }
         Path newest = runs.get(0);
         Path page = newest.resolve("comparison.html");
-        assertTrue(second.endsWith("  " + page + "\n"), second);
+        assertTrue(second.contains("  " + page + "\n"), second);
+        assertTrue(second.endsWith("  " + newest.resolve("report.html") + "\n"), second);
         for (String name : List.of("report.html", "cells.csv")) {
             assertTrue(Files.isRegularFile(newest.resolve(name)), name);
             assertTrue(Files.readString(page).contains("href=\"" + name + "\""), name);
         }
-        assertTrue(second.contains("The matrix on the simulator: 3 of 3 tests"), second);
+        assertTrue(second.contains("The matrix on the simulator: 12 of 12 tests"), second);
         assertTrue(Files.readString(newest.resolve("comparison.html"))
                 .contains(runs.get(1).getFileName().toString()));
         assertTrue(
@@ -110,6 +111,7 @@ final class WithoutMaelstromIT {
             String output = run(0, "--maelstrom-version=0.0.0", "--sha256=" + "0".repeat(64));
 
             assertTrue(output.contains("Skipped Maelstrom, because Maelstrom's release can't be downloaded"), output);
+            assertTrue(output.contains("Findings from the simulator:\n  g-counter: "), output);
         }
         assertEquals(1, Archive.open(results()).runs().size());
     }

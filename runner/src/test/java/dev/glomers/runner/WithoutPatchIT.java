@@ -136,14 +136,16 @@ final class WithoutPatchIT {
                 summary.contains(
                         "Skipped 1 of 2 tests, because maelstrom 0.2.4 does not support nemesis=partition-one-way, nemesis-timing=regular."),
                 summary);
-        assertTrue(summary.strip().endsWith("/comparison-engines.html"), summary);
+        assertTrue(summary.contains("/comparison-engines.html"), summary);
     }
 
     @Test
-    void theMatrixHasPartitionsThatNeedNoPatch() throws Exception {
+    void theMatrixHasPartitionsThatNeedNoPatchAndNoSimulator() throws Exception {
         verify("random-partitions,*repeat=1*");
 
-        assertEquals(List.of("embedded partition", "local partition"), tests());
+        assertEquals(List.of("local partition"), tests());
+        String summary = Files.readString(folder.resolve("summary"));
+        assertTrue(summary.contains("The report from Maelstrom") && summary.endsWith("/report.html\n"), summary);
     }
 
     @Test

@@ -29,13 +29,15 @@ final class CompareEnginesIT {
                             SCRIPT,
                             "--results=" + results,
                             "--only=" + ONE_CELL,
+                            "--both-engines",
                             release,
                             "--sha256=" + MaelstromImage.sha256())
                     .run()
                     .expect(0)
                     .output();
             assertTrue(output.contains("They give the same verdict in 1 of 1 test that ran on both."), output);
-            assertTrue(output.strip().endsWith("/comparison-engines.html"), output);
+            assertTrue(output.contains("/comparison-engines.html"), output);
+            assertTrue(output.contains("The report from Maelstrom") && output.endsWith("/report.html\n"), output);
         } finally {
             Command.docker("rmi", "--no-prune", "glomers:compare-engines").run();
         }

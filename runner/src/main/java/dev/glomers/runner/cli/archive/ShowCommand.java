@@ -13,6 +13,8 @@ import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.summary.ExperimentHistory;
 import dev.glomers.runner.cli.summary.HuntScreen;
 import dev.glomers.runner.cli.summary.RunScreen;
+import dev.glomers.runner.report.analysis.Variation;
+import dev.glomers.runner.report.answer.Answer;
 import dev.glomers.runner.report.format.ProvenanceLines;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "show", description = """
@@ -46,6 +49,10 @@ public final class ShowCommand extends ArchiveCommand {
     @Mixin
     private FormatOption format = new FormatOption();
 
+    /** For runner/bin/verify-matrix, whose last lines these are. */
+    @Option(names = "--findings", hidden = true, description = "Print only the sentence of each finding of a run.")
+    private boolean printsFindings;
+
     @Override
     protected ExitCode run() {
         Optional<Path> hunt = archive.open().hunt(name);
@@ -55,6 +62,8 @@ public final class ShowCommand extends ArchiveCommand {
         if (hunt.isPresent()) {
             comparison.refuseFor("a hunt");
             show(HuntRecord.read(hunt.get()));
+        } else if (printsFindings) {
+            Answer.of(Variation.of(Archive.read(archive.run(name)))).forEach(this::printFindings);
         } else if (comparison.isByRun()) {
             showHistory(archive.run(name).toAbsolutePath().normalize());
         } else if (comparison.isGiven()) {
@@ -64,6 +73,11 @@ public final class ShowCommand extends ArchiveCommand {
             show(Archive.read(archive.run(name)));
         }
         return ExitCode.MET;
+    }
+
+    private void printFindings(Answer answer) {
+        String prefix = answer.name().isEmpty() ? "" : answer.name() + ": ";
+        answer.findings().forEach(finding -> terminal().println("  " + Terminal.printable(prefix + finding.sentence())));
     }
 
     private void showHistory(Path run) {
