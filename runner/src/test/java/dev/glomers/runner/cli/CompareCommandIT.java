@@ -43,6 +43,19 @@ final class CompareCommandIT {
                         .getFileName();
     }
 
+    private String runOfThreeSeeds(double messages) {
+        List<SampleCells> cells = Stream.of(1, 2, 3)
+                .map(seed -> SampleCells.cell("3d,seed=" + seed)
+                        .named("3d")
+                        .with(Map.of("seed", "" + seed))
+                        .seeded(seed)
+                        .expectValid()
+                        .with(Metric.MSGS_PER_OP, messages))
+                .toList();
+        return SampleRuns.write(Archive.open(results), "trial", "Does it hold?", cells, cells.size())
+                .toString();
+    }
+
     @BeforeEach
     void twoRuns() {
         first = run(1.0);
@@ -62,7 +75,7 @@ final class CompareCommandIT {
 
     @Test
     void aRegressionBeyondTheThresholdIsExitCodeOne() {
-        assertEquals(1, glomers("compare", first, second, "--threshold", "5%").exitCode());
+        assertEquals(1, glomers("compare", runOfThreeSeeds(1), runOfThreeSeeds(2), "--threshold", "5%").exitCode());
         assertEquals(0, glomers("compare", first, second, "--threshold", "125%").exitCode());
         assertEquals(0, glomers("compare", second, first, "--threshold", "5%").exitCode());
         assertEquals(0, glomers("compare", first, second).exitCode(), "nothing was to be judged");
@@ -72,10 +85,34 @@ final class CompareCommandIT {
     void theNewestRunOfAnExperimentIsComparedWithItsBaseline() {
         assertEquals(0, glomers("baseline", "set", first).exitCode());
         Printed printed = glomers("compare", "trial", "--baseline", "--threshold=5%");
-        assertEquals(1, printed.exitCode(), printed.err());
+        assertEquals(4, printed.exitCode(), "one repeat cannot decide, so the gate does not pass");
         assertTrue(printed.out().contains("baseline default: " + first), printed.out());
         assertTrue(printed.out().contains("run: " + second), printed.out());
         assertTrue(glomers("baseline", "list", "trial").out().contains("default  " + first));
+    }
+
+    @Test
+    void theReportedMetricIsJudgedAlthoughItIsNoKeyMetric(@TempDir Path folder) throws IOException {
+        for (String flush : List.of("20ms", "600ms")) {
+            Path file = Files.writeString(folder.resolve("e.yaml"), """
+                    question: What does the network's latency cost?
+                    report: {metrics: [stable-latency.p95], by: latency}
+                    workload: broadcast
+                    node: {program: broadcast, args: {strategy: star, flush-interval: %s}}
+                    options: {node-count: 3, rate: 25, time-limit: 2}
+                    matrix: {latency: [10, 100]}
+                    repeats: 3
+                    """.formatted(flush));
+            assertEquals(0, glomers("run", file.toString(), "--seed=1").exitCode());
+        }
+        List<Path> runs = Archive.open(results).runs().stream()
+                .filter(run -> run.startsWith(results.resolve("e")))
+                .toList();
+
+        assertTrue(Files.readString(runs.get(0).resolve("effects.csv")).contains(",stable-latency.p95,latency,10,100,"));
+        String page = glomers("compare", runs.get(0).toString(), runs.get(1).toString(), "--format=html")
+                .out();
+        assertTrue(page.contains(Metric.STABLE_P95.words() + ":"), "the title of a plot");
     }
 
     private String runOfTwoCells(int finished) {
@@ -102,7 +139,7 @@ final class CompareCommandIT {
         assertGate(4, "Results are missing", runOfTwoCells(1), whole);
         assertGate(4, "No metric could be compared", whole, runOfTwoCells(0));
         assertGate(4, "No metric could be compared", first, second, "--metric=downtime");
-        assertGate(4, "in any test: downtime", second, first, "--metric=msgs-per-op,downtime");
+        assertGate(4, "Not comparable: downtime", second, first, "--metric=msgs-per-op,downtime");
         glomers("baseline", "set", first);
         assertGate(4, "the baseline itself", first, "--baseline");
     }
@@ -127,7 +164,7 @@ final class CompareCommandIT {
         Printed printed = glomers("compare", first, run(1.1), "--add-seeds");
         assertEquals(2, printed.exitCode());
         assertTrue(printed.err().contains("can't get more seeds"), printed.err());
-        assertTrue(printed.out().contains("no clear change in 1 measurement"), printed.out());
+        assertTrue(printed.out().contains("1 difference is undecided"), printed.out());
     }
 
     @Test
@@ -257,7 +294,7 @@ final class CompareCommandIT {
         Path manifest = results.resolve(first).resolve("run.json");
         Files.writeString(manifest, Files.readString(manifest).replace("bench 1.0.0", "maelstrom 0.2.4"));
         String markdown = glomers("compare", first, second, "--fidelity").out();
-        assertTrue(markdown.contains("| ≠ different | messages per operation | 3d | 1 | 2 | 2 × |"), markdown);
+        assertTrue(markdown.contains("| ? may be chance | messages per operation | 3d | 1 | 2 | 2 × |"), markdown);
         Path picture = results.resolve("engines.svg");
         glomers("compare", first, second, "--fidelity", "--output=" + picture);
         assertTrue(Files.readString(picture).contains("3d: 1 → 2"));

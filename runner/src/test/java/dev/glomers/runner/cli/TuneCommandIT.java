@@ -72,6 +72,18 @@ final class TuneCommandIT {
     }
 
     @Test
+    void eachTableOfAMatrixNamesItsConfigurationAndHasTheReportedMetric() throws IOException {
+        String matrix = BROADCAST.replace("node-count: 3, ", "")
+                + "matrix: {node-count: [2, 3]}\nreport: {metrics: [stable-latency.p95]}\n";
+        String out = tune(matrix, "results", "--trials", "2", "--seeds", "1", "--check", "1")
+                .out();
+
+        for (String part : List.of("op with node-count=2?", "op with node-count=3?", "stable-latency.p95")) {
+            assertTrue(out.contains(part), out);
+        }
+    }
+
+    @Test
     void whereNothingKeepsTheLimitsItSaysSo() throws IOException {
         String impossible = BROADCAST.replace("stable-latency.max: \"< 300 ms\"", "ops: \"< 1\"");
         Printed printed = tune(impossible, "results", "--trials", "8", "--seeds", "1", "--check", "1");

@@ -116,7 +116,7 @@ public final class TuneCommand extends SearchCommand {
         List<Outcome> outcomes = new ArrayList<>();
         try (EngineChoice.Chosen chosen = choose(experiment)) {
             for (Cell cell : cells) {
-                outcomes.add(tune(cell, cost, experiment, chosen, jobs));
+                outcomes.add(tune(cell, configuration(cell, cells), cost, experiment, chosen, jobs));
             }
         } catch (InterruptedException e) {
             outcomes.add(Outcome.UNFINISHED);
@@ -142,10 +142,8 @@ public final class TuneCommand extends SearchCommand {
         Map<Object, Cell> distinct = new LinkedHashMap<>();
         for (Cell cell : selection.of(experiment)) {
             Cell one = cell.withoutRepetition();
-            SortedMap<String, String> fixed = new TreeMap<>(one.parameters());
-            one.tunables().forEach(tunable -> fixed.remove(tunable.name()));
             if (!one.tunables().isEmpty() && !(one.node() instanceof NodeSpec.Missing)) {
-                distinct.putIfAbsent(List.of(one.name(), fixed), one);
+                distinct.putIfAbsent(List.of(one.name(), fixed(one)), one);
             }
         }
         if (distinct.isEmpty()) {
@@ -156,11 +154,36 @@ public final class TuneCommand extends SearchCommand {
         return List.copyOf(distinct.values());
     }
 
-    private Outcome tune(Cell cell, Metric cost, Experiment experiment, EngineChoice.Chosen chosen, OptionalInt jobs)
+    private static SortedMap<String, String> fixed(Cell cell) {
+        SortedMap<String, String> fixed = new TreeMap<>(cell.parameters());
+        cell.tunables().forEach(tunable -> fixed.remove(tunable.name()));
+        return fixed;
+    }
+
+    /** What distinguishes a cell from the others: {@code " in 3d with latency=10, node-count=5"}; may be empty. */
+    private static String configuration(Cell cell, List<Cell> all) {
+        List<Cell> ofCase =
+                all.stream().filter(other -> other.name().equals(cell.name())).toList();
+        List<String> values = new ArrayList<>();
+        fixed(cell).forEach((name, value) -> {
+            if (ofCase.stream().anyMatch(other -> !value.equals(other.parameters().get(name)))) {
+                values.add(name + "=" + value);
+            }
+        });
+        return (cell.name().isEmpty() ? "" : " in " + cell.name())
+                + (values.isEmpty() ? "" : " with " + String.join(", ", values));
+    }
+
+    private Outcome tune(
+            Cell cell,
+            String configuration,
+            Metric cost,
+            Experiment experiment,
+            EngineChoice.Chosen chosen,
+            OptionalInt jobs)
             throws InterruptedException {
         String names = cell.tunables().stream().map(Tunable::name).collect(Collectors.joining(", "));
-        String question = "Which " + names + " needs the least " + cost.label()
-                + (cell.name().isEmpty() ? "" : " in " + cell.name()) + "?";
+        String question = "Which " + names + " needs the least " + cost.label() + configuration + "?";
         terminal().title(question);
         terminal().text("Tests run on " + chosen.describe());
         BarLine line = new BarLine(terminal());

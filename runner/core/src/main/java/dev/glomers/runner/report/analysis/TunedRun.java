@@ -2,6 +2,7 @@ package dev.glomers.runner.report.analysis;
 
 import static java.util.Comparator.comparing;
 
+import dev.glomers.bench.support.Enumeration;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.Metric;
@@ -9,6 +10,9 @@ import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunSummary;
 import dev.glomers.runner.report.command.RerunCommands;
+import dev.glomers.runner.report.effects.ChangeRule;
+import dev.glomers.runner.report.effects.MetricChange;
+import dev.glomers.runner.report.effects.ReportedMetrics;
 import dev.glomers.runner.report.effects.Sample;
 import dev.glomers.runner.report.format.Bound;
 import dev.glomers.runner.report.format.Numbers;
@@ -82,7 +86,14 @@ public record TunedRun(Run run, Metric cost, List<CellGroup> settings) {
     }
 
     public List<Metric> metrics() {
-        return Stream.concat(Stream.of(cost), limited().stream()).toList();
+        List<Metric> reported = ReportedMetrics.of(List.of(run)).stream()
+                .filter(metric ->
+                        settings.stream().anyMatch(it -> !it.figures(metric).isEmpty()))
+                .toList();
+        return Stream.of(List.of(cost), limited(), reported)
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
     }
 
     /** The command that runs one of a setting's tests again; empty if it can't be run again. */
@@ -106,12 +117,31 @@ public record TunedRun(Run run, Metric cost, List<CellGroup> settings) {
                         .equals(it.of(best.cells().get(0))))
                 .map(it -> it.name() + " ")
                 .orElse("");
-        return "%s%s costs least: %s is %s. It met all expectations with %s."
+        return "%s%s costs least: %s is %s. It met all expectations with %s.%s"
                 .formatted(
                         parameter,
                         name(best),
                         cost.label(),
                         figure(best, cost),
-                        Plural.of(best.passRate().total(), "new seed"));
+                        Plural.of(best.passRate().total(), "new seed"),
+                        closeRivals(best));
+    }
+
+    /** Sentences about the other passing settings that do not clearly cost more, each after a space. */
+    private String closeRivals(CellGroup best) {
+        List<CellGroup> rivals = settings.stream()
+                .filter(setting -> !setting.equals(best) && setting.outcome() == Outcome.PASSED)
+                .toList();
+        ChangeRule rule = ChangeRule.USUAL.among(rivals.size());
+        List<String> same = new ArrayList<>();
+        List<String> undecided = new ArrayList<>();
+        for (CellGroup rival : rivals) {
+            MetricChange change = rule.judge(cost, best.cells(), rival.cells()).orElseThrow();
+            if (!change.isClear()) {
+                (change.isAboutTheSame() ? same : undecided).add(name(rival));
+            }
+        }
+        return (same.isEmpty() ? "" : " The cost is about the same for " + Enumeration.and(same) + ".")
+                + (undecided.isEmpty() ? "" : " Its lead over " + Enumeration.and(undecided) + " may be chance.");
     }
 }

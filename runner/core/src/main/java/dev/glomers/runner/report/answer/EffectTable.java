@@ -15,8 +15,9 @@ import dev.glomers.runner.report.analysis.CaseSummary;
 import dev.glomers.runner.report.analysis.Dimension;
 import dev.glomers.runner.report.effects.ChangeRule;
 import dev.glomers.runner.report.effects.Contrast;
-import dev.glomers.runner.report.effects.MeanScale;
 import dev.glomers.runner.report.effects.MetricChange;
+import dev.glomers.runner.report.effects.ReportedMetrics;
+import dev.glomers.runner.report.effects.Sample;
 import dev.glomers.runner.report.effects.Variant;
 import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.support.statistics.Interval;
@@ -32,8 +33,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code effects.csv}: what each condition does to each key metric of each program, and what the design does. Scripts rely on its means, so
- * it has those of {@link ChangeRule}, as {@code compare} does, and not those of findings.
+ * {@code effects.csv}: what each condition, and the design, does to each reported or key metric of each program. The
+ * values of one axis share the error rate, as they do in a finding.
  */
 public final class EffectTable {
     public static final String FILE = "effects.csv";
@@ -42,38 +43,24 @@ public final class EffectTable {
     private static final MathContext DIGITS = new MathContext(5);
 
     /** @param where the faults of the compared settings, as in {@code nemesis=partition}; empty unless they vary, too */
-    private record Effect(Comparison comparison, int level, String where, MetricChange change) {
-        static Effect of(Comparison comparison, int level, String where) {
-            List<Contrast> settings = comparison.factorial().contrasts(0, level);
-            return new Effect(comparison, level, where, ChangeRule.USUAL.judge(comparison.metric(), settings));
-        }
-
-        String value(int ofLevel) {
-            List<CellRecord> tests = comparison
-                    .settings()
-                    .get(0)
-                    .alternatives()
-                    .get(comparison.values().get(ofLevel))
-                    .cells();
-            return values(tests.get(0), comparison.axis().parameters());
-        }
-    }
+    private record Effect(String condition, String from, String to, String where, int settings, MetricChange change) {}
 
     private EffectTable() {}
 
     /** A row for each effect, clear or not. The largest of a program come first. Empty if no effect could be measured. */
     public static String csv(Run run) {
         Map<String, List<Effect>> byLabel = new LinkedHashMap<>();
+        List<Metric> metrics = ReportedMetrics.withKey(List.of(run));
         for (Variant variant : Variant.of(run.cells())) {
             List<Effect> own = byLabel.computeIfAbsent(variant.label(), any -> new ArrayList<>());
-            Axes.ofConditions(variant.cells()).forEach(axis -> own.addAll(along(List.of(axis), variant.cells())));
+            Axes.ofConditions(variant.cells()).forEach(axis -> own.addAll(along(List.of(axis), variant.cells(), metrics)));
         }
         CellGroup.by(run.cells(), CellRecord::name)
                 .forEach((name, ofCase) -> CellGroup.by(ofCase, cell -> values(cell, Axes.TASKS))
                         .forEach((task, cells) -> byLabel.computeIfAbsent(
                                         cells.size() == ofCase.size() ? name : (name + " " + task).strip(),
                                         any -> new ArrayList<>())
-                                .addAll(along(Axes.ofDesigns(cells), cells))));
+                                .addAll(along(Axes.ofDesigns(cells), cells, metrics))));
         List<Map<String, @Nullable Object>> rows = new ArrayList<>();
         byLabel.forEach((label, effects) -> effects.stream()
                 .sorted(comparing(effect -> -effect.change().size()))
@@ -86,7 +73,7 @@ public final class EffectTable {
     }
 
     /** Compares each value with the first one that was measured. Each kind of fault has its own effects. */
-    private static List<Effect> along(List<String> axis, List<CellRecord> cells) {
+    private static List<Effect> along(List<String> axis, List<CellRecord> cells, List<Metric> metrics) {
         List<String> others = Axes.ofConditions(cells).stream()
                 .filter(it -> !axis.contains(it))
                 .toList();
@@ -102,17 +89,50 @@ public final class EffectTable {
                             Stream.of(axis), others.stream().map(List::of))
                     .map(parameters -> Dimension.of(alike, parameters))
                     .toList();
-            CaseSummary summary = new CaseSummary("", alike, Metric.key(), axes, ReportChoice.NONE);
+            CaseSummary summary = new CaseSummary("", alike, metrics, axes, ReportChoice.NONE);
             List<Contest> contests = Contest.along(summary.by(), summary);
-            List<Integer> all = IntStream.range(0, summary.by().size()).boxed().toList();
-            for (Metric metric : summary.metrics()) {
-                Comparison.of(summary, contests, all, MeanScale.of(metric, new CellGroup(alike).figures(metric)))
-                        .ifPresent(comparison -> IntStream.range(
-                                        1, comparison.values().size())
-                                .forEach(level -> effects.add(Effect.of(comparison, level, where))));
+            metrics.forEach(metric -> effects.addAll(effects(summary.by(), contests, metric, where)));
+        }
+        return effects;
+    }
+
+    /** Each effect covers the settings in which both of its values were measured. */
+    private static List<Effect> effects(Dimension axis, List<Contest> contests, Metric metric, String where) {
+        List<Integer> measured = IntStream.range(0, axis.size())
+                .filter(value -> contests.stream().anyMatch(contest -> sample(contest, value, metric).size() > 0))
+                .boxed()
+                .toList();
+        ChangeRule rule = ChangeRule.USUAL.among(measured.size() - 1L);
+        List<Effect> effects = new ArrayList<>();
+        for (int to : measured.stream().skip(1).toList()) {
+            int from = measured.get(0);
+            List<Contrast> settings = contests.stream()
+                    .map(contest -> new Contrast(sample(contest, from, metric), sample(contest, to, metric)))
+                    .filter(contrast -> contrast.repeats() > 0)
+                    .toList();
+            if (!settings.isEmpty()) {
+                effects.add(new Effect(
+                        String.join(",", axis.parameters()),
+                        value(axis, contests, from),
+                        value(axis, contests, to),
+                        where,
+                        settings.size(),
+                        rule.judge(metric, settings)));
             }
         }
         return effects;
+    }
+
+    private static Sample sample(Contest contest, int value, Metric metric) {
+        return contest.alternatives().get(value).sample(metric);
+    }
+
+    private static String value(Dimension axis, List<Contest> contests, int index) {
+        CellRecord test = contests.stream()
+                .flatMap(contest -> contest.alternatives().get(index).cells().stream())
+                .findFirst()
+                .orElseThrow();
+        return values(test, axis.parameters());
     }
 
     private static Map<String, @Nullable Object> row(RunManifest manifest, String variant, Effect effect) {
@@ -122,11 +142,11 @@ public final class EffectTable {
         row.put("run-id", manifest.runId());
         row.put("variant", variant);
         row.put("metric", change.metric().label());
-        row.put("condition", String.join(",", effect.comparison().axis().parameters()));
-        row.put("from", effect.value(0));
-        row.put("to", effect.value(effect.level()));
+        row.put("condition", effect.condition());
+        row.put("from", effect.from());
+        row.put("to", effect.to());
         row.put("where", effect.where());
-        row.put("settings", effect.comparison().settings().size());
+        row.put("settings", effect.settings());
         row.put("before", rounded(change.before()));
         row.put("after", rounded(change.after()));
         row.put("ratio", rounded(change.ratio()));
@@ -138,7 +158,15 @@ public final class EffectTable {
         row.put("difference:low", rounded(change.interval().map(Interval::low).orElse(Double.NaN)));
         row.put("difference:high", rounded(change.interval().map(Interval::high).orElse(Double.NaN)));
         row.put("kind-of-mean", "arithmetic");
+        row.put("outcome", outcome(change));
         return row;
+    }
+
+    private static String outcome(MetricChange change) {
+        if (change.isClear()) {
+            return change.isRise() ? "higher" : "lower";
+        }
+        return change.isAboutTheSame() ? "about the same" : "undecided";
     }
 
     /** With at most six decimals, because a CSV number has no exponent. */

@@ -39,7 +39,8 @@ public record Conclusion(
                         Judgement.IMPROVEMENT,
                         Judgement.NEGLIGIBLE,
                         Judgement.SAME)
-                .filter(judgement -> run.count(judgement) > 0)
+                .filter(judgement -> run.count(judgement) > 0
+                        || judgement == Judgement.UNDECIDED && !run.undecidedCells().isEmpty())
                 .findFirst()
                 .orElse(Judgement.NOT_JUDGED);
         String headline = headline(run, overall);
@@ -78,13 +79,26 @@ public record Conclusion(
         String counts = Enumeration.and(parts) + ".";
         return switch (overall) {
             case REGRESSION, NEW_FAILURE -> counts;
-            case UNDECIDED ->
-                "No clear regression" + beyond
-                        + (parts.isEmpty() ? ", but more repeats could show one." : ", and " + counts);
+            case UNDECIDED -> undecided(run, beyond, parts.isEmpty() ? "" : counts);
             case IMPROVEMENT -> "No regression" + beyond + ", and " + counts;
             case NEGLIGIBLE -> "No regression" + beyond + ": the differences are negligible.";
             case SAME -> "No regression" + beyond + ": what could be compared is the same.";
             default -> "Nothing could be judged.";
         };
+    }
+
+    /** @param improvements their count, as the end of a sentence; may be empty */
+    private static String undecided(RunComparison run, String beyond, String improvements) {
+        int possible = run.possibleRegressions().size();
+        if (possible > 0) {
+            return "Undecided: " + Plural.of(possible, "possible regression") + beyond + ".";
+        }
+        // With a threshold, what is undecided may be no more than the size of an improvement.
+        boolean isRuledOut = run.undecidedCells().isEmpty();
+        String lead = (isRuledOut ? "No regression" : "No clear regression") + beyond;
+        if (!improvements.isEmpty()) {
+            return lead + ", and " + improvements;
+        }
+        return lead + (isRuledOut ? "." : ", but more repeats could show one.");
     }
 }

@@ -2,6 +2,7 @@ package dev.glomers.runner.report.compare;
 
 import static java.util.Comparator.comparing;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -15,14 +16,20 @@ import java.util.stream.Stream;
 public record Difference(
         Judgement judgement, String what, String where, String before, String after, String ratio, String remark) {
 
-    /** The changed verdicts and the clear changes. */
+    /** What leaves a gate undecided, the changed verdicts, the clear changes, and then the likely ones. */
     static List<Difference> leading(RunComparison run) {
 
         // A short screen ends early, so it must get to the failures first.
-        return Stream.concat(verdicts(run), run.clear().map(JudgedMetric::row))
+        List<Difference> rows = new ArrayList<>(run.regressions() > 0 ? List.of() : run.possibleRegressions());
+        Stream.concat(verdicts(run), run.clear().map(JudgedMetric::row))
                 .sorted(comparing(
                         it -> it.judgement() == Judgement.NEW_FAILURE ? Judgement.REGRESSION : it.judgement()))
-                .toList();
+                .forEach(rows::add);
+        run.suspects()
+                .filter(it -> it.isConsistent() || run.criteria().comparesEngines())
+                .map(JudgedMetric::row)
+                .forEach(rows::add);
+        return rows.stream().distinct().toList();
     }
 
     /** Every mean that differs, and the single configurations of those that have clearly changed. */

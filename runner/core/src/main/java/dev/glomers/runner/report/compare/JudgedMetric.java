@@ -41,9 +41,18 @@ record JudgedMetric(String where, List<Delta> deltas, MetricChange change, Judge
         return deltas.get(0).cell();
     }
 
-    /** Whether the difference would matter, but may be chance. */
+    /** Whether an undecided difference would matter, and has no interval, is twofold, or only lacks seeds for its size. */
     boolean isSuspect() {
-        return judgement == Judgement.UNDECIDED && change.exceedsThreshold();
+        return judgement == Judgement.UNDECIDED
+                && change.exceedsThreshold()
+                && (change.interval().isEmpty() || larger() >= 2 * smaller() || isConsistent());
+    }
+
+    /** Whether the interval excludes 0. */
+    boolean isConsistent() {
+        return change.interval()
+                .filter(it -> it.isAboveZero() || it.isBelowZero())
+                .isPresent();
     }
 
     /** Whether the mean is worse by more than the threshold, but that may be chance. */

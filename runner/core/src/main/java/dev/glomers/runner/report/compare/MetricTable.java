@@ -2,14 +2,10 @@ package dev.glomers.runner.report.compare;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.glomers.bench.support.Seed;
 import dev.glomers.runner.archive.CsvText;
-import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.effects.MetricChange;
 import dev.glomers.runner.support.statistics.Interval;
-import dev.glomers.runner.support.statistics.MedianDifference;
 import dev.glomers.runner.support.statistics.PassRate;
-import dev.glomers.runner.support.statistics.Spread;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,12 +18,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The table for programs, with exact numbers: first the medians, and then the means, on which the judgement rests. The
- * change is a share of the base, and missing where that is 0.
+ * The table for programs, with exact numbers. The change is a share of the base, and missing where that is 0.
  */
 final class MetricTable {
     private static final JsonMapper MAPPER = new JsonMapper();
-    private static final Seed BOOTSTRAP = new Seed(95);
     private static final Pattern WORD_START = Pattern.compile("[-:](.)");
 
     private MetricTable() {}
@@ -58,12 +52,12 @@ final class MetricTable {
             Map<String, List<JudgedMetric>> bySetting = run.bySetting();
             for (CellComparison cell : run.cells()) {
                 rows.add(verdictRow(run, cell));
-                bySetting.getOrDefault(cell.cell(), List.of()).forEach(it -> rows.add(metricRow(run, it)));
+                bySetting.getOrDefault(cell.cell(), List.of()).forEach(it -> rows.add(metricRow(run, cell.cell(), cell.other().name(), it)));
             }
             for (ScopeChange change : run.changes()) {
                 change.overall()
                         .filter(it -> change.scope().hasSeveralSettings() && it.judgement() != Judgement.SAME)
-                        .ifPresent(it -> rows.add(overallRow(run, change.scope(), it)));
+                        .ifPresent(it -> rows.add(metricRow(run, change.scope().id(), change.scope().name(), it)));
             }
         }
         for (Map<String, @Nullable Object> row : rows) {
@@ -100,26 +94,8 @@ final class MetricTable {
         };
     }
 
-    private static Map<String, @Nullable Object> metricRow(RunComparison run, JudgedMetric judged) {
-        CellComparison cell = judged.cell();
-        Metric metric = judged.metric();
-        List<Double> before = Delta.judged(cell.base()).figures(metric);
-        List<Double> after = Delta.judged(cell.other()).figures(metric);
-        double base = Spread.of(before).orElseThrow().median();
-        double value = Spread.of(after).orElseThrow().median();
-        Seed seed = BOOTSTRAP.fork(cell.base().id()).fork(metric.label());
-        Optional<Interval> ofMedians = Math.min(before.size(), after.size()) < MedianDifference.FEWEST
-                ? Optional.empty()
-                : Optional.of(MedianDifference.interval(before, after, seed));
-        Map<String, @Nullable Object> row =
-                row(run, cell.cell(), cell.other().name(), metric.label(), before.size(), after.size());
-        putMeasurements(row, base, value, value == base ? 0 : (value - base) / Math.abs(base), ofMedians);
-        putJudgement(row, run, judged);
-        return row;
-    }
-
-    /** Such a row has no medians, so it has its means in their columns, too. */
-    private static Map<String, @Nullable Object> overallRow(RunComparison run, Scope scope, JudgedMetric judged) {
+    private static Map<String, @Nullable Object> metricRow(
+            RunComparison run, String cell, String name, JudgedMetric judged) {
         MetricChange change = judged.change();
         int before = judged.deltas().stream()
                 .mapToInt(it -> it.samples().before().size())
@@ -128,17 +104,12 @@ final class MetricTable {
                 .mapToInt(it -> it.samples().after().size())
                 .sum();
         Map<String, @Nullable Object> row =
-                row(run, scope.id(), scope.name(), change.metric().label(), before, after);
-        putMeasurements(row, change.before(), change.after(), change.share(), Optional.empty());
-        putJudgement(row, run, judged);
-        return row;
-    }
-
-    private static void putJudgement(Map<String, @Nullable Object> row, RunComparison run, JudgedMetric judged) {
-        MetricChange change = judged.change();
+                row(run, cell, name, change.metric().label(), before, after);
+        putMeasurements(row, change.before(), change.after(), change.share(), change.interval());
         row.put("judgement", key(judged.judgement()));
         row.put("regression", run.failsGate(judged.judgement()));
         putMeans(row, change.before(), change.after(), change.interval());
+        return row;
     }
 
     /** Scripts depend on these words. */

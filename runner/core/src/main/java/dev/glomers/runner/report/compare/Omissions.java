@@ -31,9 +31,9 @@ record Omissions(List<String> gaps, List<String> remarks) {
         if (run.deltas().noneMatch(Delta::isComparable)) {
             gaps.add("No metric could be compared.");
         } else {
-            add(gaps, "Not comparable in any test: ", neverCompared(run, askedFor(run, metrics)));
+            add(gaps, "Not comparable: ", notCompared(run, askedFor(run, metrics)));
         }
-        add(remarks, "Measured only in the base: ", vanished(run, metrics));
+        add(gaps, "Measured only in the base: ", vanished(run, metrics));
         add(remarks, "Not compared, because only the base has them: ", run.onlyInBase());
         add(remarks, "Not compared, because the base lacks them: ", run.onlyInRun());
         if (run.isWithItself()) {
@@ -98,9 +98,12 @@ record Omissions(List<String> gaps, List<String> remarks) {
                 .toList();
     }
 
-    private static List<String> neverCompared(RunComparison run, List<Metric> metrics) {
+    /** Those that no test has, or that differ in some configuration for a reason other than the node. */
+    private static List<String> notCompared(RunComparison run, List<Metric> metrics) {
         return metrics.stream()
-                .filter(metric -> run.deltas().noneMatch(delta -> delta.metric() == metric && delta.isComparable()))
+                .filter(metric -> run.deltas().noneMatch(delta -> delta.metric() == metric && delta.isComparable())
+                        || run.settings()
+                                .anyMatch(it -> it.metric() == metric && it.judgement() == Judgement.NOT_COMPARABLE))
                 .map(Metric::label)
                 .toList();
     }

@@ -10,6 +10,7 @@ import dev.glomers.checkers.drawing.PointPanel.Point;
 import dev.glomers.checkers.drawing.Scale;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.report.effects.ReportedMetrics;
 import dev.glomers.runner.report.format.Numbers;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,18 +44,21 @@ record Scatter(RunComparison run, Metric metric, List<JudgedMetric> dots) {
                 .file();
     }
 
-    /** The metrics that have changed visibly come first. */
+    /** The most important change comes first, then the reported metrics, and then those that have changed visibly. */
     private static Stream<Scatter> all(RunComparison run) {
         Map<Metric, List<JudgedMetric>> dots = CellGroup.by(
                 run.settings()
                         .filter(it -> it.deltas().get(0).isMeasured() && it.smaller() >= 0)
                         .toList(),
                 JudgedMetric::metric);
-        Stream<Metric> changed = Stream.concat(run.clear(), run.suspects().limit(1))
+        List<Metric> changed = Stream.concat(run.clear(), run.suspects().limit(1))
                 .filter(run::isOutsideBand)
-                .map(JudgedMetric::metric);
+                .map(JudgedMetric::metric)
+                .toList();
+        List<Metric> reported = ReportedMetrics.of(List.of(run.base(), run.run()));
         Stream<Metric> others = run.findings().map(JudgedMetric::metric);
-        return Stream.concat(changed, Stream.concat(USUAL.stream(), others))
+        return Stream.of(changed.stream().limit(1), reported.stream(), changed.stream(), USUAL.stream(), others)
+                .flatMap(Function.identity())
                 .distinct()
                 .map(metric -> new Scatter(run, metric, dots.getOrDefault(metric, List.of())))
                 .filter(scatter -> !scatter.dots().isEmpty());

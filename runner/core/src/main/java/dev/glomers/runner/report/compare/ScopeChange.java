@@ -24,14 +24,19 @@ record ScopeChange(Scope scope, Optional<JudgedMetric> overall, List<JudgedMetri
             return repeated.isEmpty() ? measured : repeated;
         }
 
-        /** Those of the settings, and that of their mean. */
-        long differences() {
-            long settings = deltas.stream().filter(Delta::differs).count();
-            return settings > 1 ? settings + 1 : settings;
+        boolean differs() {
+            return deltas.stream().anyMatch(Delta::differs);
+        }
+
+        /** The only setting of a scope counts as its mean. */
+        long differingSettings() {
+            return scope.hasSeveralSettings()
+                    ? deltas.stream().filter(Delta::differs).count()
+                    : 0;
         }
     }
 
-    /** All differences of a comparison share one risk of a false alarm. */
+    /** The few means of the scopes share one half of the error rate, and the many single settings share the other. */
     static List<ScopeChange> of(
             List<CellComparison> cells, List<Metric> metrics, Comparability runs, Criteria criteria) {
         List<Unjudged> all = new ArrayList<>();
@@ -41,13 +46,16 @@ record ScopeChange(Scope scope, Optional<JudgedMetric> overall, List<JudgedMetri
                 all.add(new Unjudged(scope, deltas.toList()));
             }
         }
-        ChangeRule rule =
-                criteria.among(all.stream().mapToLong(Unjudged::differences).sum());
-        return all.stream().map(it -> judge(it, rule, criteria)).toList();
+        long means = all.stream().filter(Unjudged::differs).count();
+        long settings = all.stream().mapToLong(Unjudged::differingSettings).sum();
+        ChangeRule ofScopes = criteria.among(settings == 0 ? means : 2 * means);
+        ChangeRule ofSettings = criteria.among(2 * settings);
+        return all.stream().map(it -> judge(it, ofScopes, ofSettings, criteria)).toList();
     }
 
-    private static ScopeChange judge(Unjudged metric, ChangeRule rule, Criteria criteria) {
+    private static ScopeChange judge(Unjudged metric, ChangeRule ofScopes, ChangeRule ofSettings, Criteria criteria) {
         Scope scope = metric.scope();
+        ChangeRule rule = scope.hasSeveralSettings() ? ofSettings : ofScopes;
         List<JudgedMetric> settings = metric.deltas().stream()
                 .map(delta -> JudgedMetric.of(delta.cell().cell(), List.of(delta), rule, criteria))
                 .toList();
@@ -57,7 +65,7 @@ record ScopeChange(Scope scope, Optional<JudgedMetric> overall, List<JudgedMetri
         List<Delta> measured = metric.averaged();
         Optional<JudgedMetric> overall = measured.isEmpty()
                 ? Optional.empty()
-                : Optional.of(JudgedMetric.of(scope.label(), measured, rule, criteria));
+                : Optional.of(JudgedMetric.of(scope.label(), measured, ofScopes, criteria));
         return new ScopeChange(scope, overall, settings);
     }
 
@@ -75,6 +83,8 @@ record ScopeChange(Scope scope, Optional<JudgedMetric> overall, List<JudgedMetri
         if (setting.seemsWorse()) {
             return !mean.seemsWorse() && mean.change().outcome() != MetricChange.Outcome.WORSE;
         }
-        return setting.isSuspect() && mean.change().isAboutTheSame();
+        return setting.judgement() == Judgement.UNDECIDED
+                && setting.change().exceedsThreshold()
+                && mean.change().isAboutTheSame();
     }
 }

@@ -19,18 +19,19 @@ final class UnclearChanges {
         }
         int repeats =
                 undecided.stream().mapToInt(it -> it.change().repeats()).max().orElseThrow();
-        String advice = repeats < ChangeRule.FEWEST_REPEATS
-                ? " With " + Plural.of(repeats, "repeat") + ", the noise is unknown: most metrics need "
-                        + ChangeRule.FEWEST_REPEATS + " in both runs to show any change."
-                : " More repeats may show one.";
+        String line = Plural.of(undecided.size(), "difference") + (undecided.size() == 1 ? " is" : " are")
+                + " undecided after " + Plural.of(repeats, "repeat") + "."
+                + (repeats < ChangeRule.FEWEST_REPEATS
+                        ? " It takes " + ChangeRule.FEWEST_REPEATS + " in both runs to tell a change from chance."
+                        : "");
         // A lack of repeats must not hide a large change.
-        String suspect = run.suspects()
+        List<Difference> shown = run.differences();
+        return run.suspects()
                 .findFirst()
                 .map(JudgedMetric::row)
-                .map(it -> " One candidate is the %s in %s: it went from %s to %s."
-                        .formatted(it.what(), it.where(), it.before(), it.after()))
-                .orElse("");
-        return "The repeats show no clear change in " + Plural.of(undecided.size(), "measurement") + "." + advice
-                + suspect;
+                .filter(it -> !shown.contains(it))
+                .map(it -> "%s In %s, the %s went from %s to %s."
+                        .formatted(line, it.where(), it.what(), it.before(), it.after()))
+                .orElse(line);
     }
 }

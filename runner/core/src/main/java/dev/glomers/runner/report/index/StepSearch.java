@@ -1,6 +1,5 @@
 package dev.glomers.runner.report.index;
 
-import dev.glomers.checkers.text.Rounding;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
@@ -12,7 +11,6 @@ import dev.glomers.runner.report.effects.MetricChange;
 import dev.glomers.runner.report.effects.Sample;
 import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.report.format.Numbers;
-import dev.glomers.runner.support.statistics.PassRate;
 import dev.glomers.runner.support.statistics.Steps;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,23 +20,19 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds the steps in a history. {@link Steps} and neighbouring runs only show where a level moves. The tests before and after
- * are then judged as {@code compare} does, since runs with the same seeds have no noise, so any change would otherwise look certain.
+ * Finds the steps of the metrics in a history. {@link Steps} and neighbouring runs only show where a level may move.
+ * {@link ChangeRule} then judges the tests before and after that place.
  */
 public record StepSearch(History history) {
-    /** Smaller changes from one run to the next are left to {@link Steps}, which needs several runs on each side. */
-    private static final double SMALLEST_JUMP = 0.1;
-
     private record Point(int run, Sample sample) {}
 
-    /** @param isLevel whether the step is worth a mention even if the seeds are too few to make it clear */
+    /** @param isLikely whether the step is worth a mention even if the seeds are too few to make it clear */
     private record Candidate(
-            String configuration, int previous, int run, Metric metric, Contrast sides, boolean isLevel) {}
+            String configuration, int previous, int run, Metric metric, Contrast sides, boolean isLikely) {}
 
     public List<RunStep> find(List<Metric> metrics) {
         List<RunStep> steps = new ArrayList<>();
@@ -46,7 +40,6 @@ public record StepSearch(History history) {
         long places = 0;
         for (String configuration : history.configurations()) {
             int[] observing = history.observing(configuration).toArray();
-            steps.addAll(ofPassRate(configuration, observing));
             for (Metric metric : metrics) {
                 List<Point> points = IntStream.of(observing)
                         .mapToObj(run -> new Point(run, Alternative.sample(repeats(run, configuration), metric)))
@@ -63,7 +56,7 @@ public record StepSearch(History history) {
         ChangeRule rule = ChangeRule.USUAL.among(places);
         for (Candidate each : candidates) {
             MetricChange change = rule.judge(each.metric(), List.of(each.sides()));
-            if (change.isClear() || change.isOpen() && each.isLevel()) {
+            if (change.isClear() || change.isOpen() && each.isLikely()) {
                 Metric metric = change.metric();
                 String words = ", %s %s → %s%s"
                         .formatted(
@@ -89,85 +82,52 @@ public record StepSearch(History history) {
 
     private List<Candidate> candidates(String configuration, Metric metric, List<Point> points) {
         NavigableSet<Integer> levels = new TreeSet<>(List.of(0, points.size()));
-        Steps.in(points.stream().mapToDouble(point -> point.sample().mean()).toArray())
-                .forEach(step -> levels.add(step.at()));
+        levels.addAll(Steps.in(
+                points.stream().mapToDouble(point -> point.sample().mean()).toArray()));
         List<Candidate> candidates = new ArrayList<>();
         for (int at = 1; at < points.size(); at++) {
             Point previous = points.get(at - 1);
             Point point = points.get(at);
-            boolean isJump = isJump(previous.sample(), point.sample());
+            Contrast sides = Contrast.of(previous.sample(), point.sample()).orElseThrow();
             // In virtual time, the same seeds give other results only if the program or its options have changed.
-            boolean isExact = isJump
-                    && RunClock.of(history.runs().get(0).run().manifest()) == RunClock.VIRTUAL
+            boolean isLikely = isVirtual()
+                    && areApart(sides)
                     && !Collections.disjoint(
                             previous.sample().bySeed().keySet(),
                             point.sample().bySeed().keySet());
-            if (levels.contains(at) && !isExact) {
-                Sample before = joined(points.subList(levels.headSet(at).last(), at));
-                Sample after = joined(points.subList(at, levels.tailSet(at + 1).first()));
-                candidates.add(new Candidate(
-                        configuration,
-                        previous.run(),
-                        point.run(),
-                        metric,
-                        Contrast.of(before, after).orElseThrow(),
-                        true));
-            } else if (isJump) {
-                candidates.add(new Candidate(
-                        configuration,
-                        previous.run(),
-                        point.run(),
-                        metric,
-                        Contrast.of(previous.sample(), point.sample()).orElseThrow(),
-                        isExact));
+            if (levels.contains(at) && !isLikely) {
+                List<Point> before = points.subList(levels.headSet(at).last(), at);
+                List<Point> after = points.subList(at, levels.tailSet(at + 1).first());
+                sides = Contrast.of(joined(before), joined(after)).orElseThrow();
+                isLikely = before.size() >= ChangeRule.FEWEST_REPEATS && areApart(sides);
+            }
+            if (levels.contains(at) || areApart(sides)) {
+                candidates.add(new Candidate(configuration, previous.run(), point.run(), metric, sides, isLikely));
             }
         }
         return candidates;
     }
 
-    /** Whether the means differ enough, and no test of one run lies among those of the other. */
-    private static boolean isJump(Sample before, Sample after) {
-        return Math.abs(after.mean() - before.mean()) > SMALLEST_JUMP * Math.abs(before.mean())
-                && (after.min() > before.max() || after.max() < before.min());
+    private boolean isVirtual() {
+        return RunClock.of(history.runs().get(0).run().manifest()) == RunClock.VIRTUAL;
     }
 
-    private static Sample joined(List<Point> points) {
-        return Sample.joined(points.stream().map(Point::sample).toList());
+    /** Whether no test of one side lies among those of the other. */
+    private static boolean areApart(Contrast sides) {
+        return sides.after().min() > sides.before().max()
+                || sides.after().max() < sides.before().min();
     }
 
-    /** A verdict is a fact, which needs no interval. */
-    private List<RunStep> ofPassRate(String configuration, int[] observing) {
-        IntFunction<PassRate> rate = run -> new CellGroup(repeats(run, configuration)).passRate();
-        int[] runs = IntStream.of(observing)
-                .filter(run -> !rate.apply(run).isEmpty())
-                .toArray();
-        double[] rates = IntStream.of(runs)
-                .mapToObj(rate)
-                .mapToDouble(it -> (double) it.passes() / it.total())
-                .toArray();
-        SortedMap<Integer, Steps.Step> steps = new TreeMap<>();
-        Steps.in(rates).forEach(step -> steps.put(step.at(), step));
-        for (int at = 1; at < rates.length; at++) {
-            if (Math.abs(rates[at] - rates[at - 1]) == 1 && rate.apply(runs[at]).total() >= ChangeRule.FEWEST_REPEATS) {
-                steps.put(at, new Steps.Step(at, rates[at - 1], rates[at]));
-            }
+    /** In virtual time, a seed is one observation however often it ran. On the real clock, each test is one. */
+    private Sample joined(List<Point> points) {
+        if (isVirtual()) {
+            return Sample.joined(points.stream().map(Point::sample).toList());
         }
-        return steps.values().stream()
-                .map(step -> new RunStep(
-                        runs[step.at()],
-                        configuration,
-                        Optional.empty(),
-                        step.after() < step.before(),
-                        words(step),
-                        options(configuration, runs[step.at() - 1], runs[step.at()])))
-                .toList();
-    }
-
-    private static String words(Steps.Step passRate) {
-        if (Math.abs(passRate.after() - passRate.before()) == 1) {
-            return passRate.after() == 0 ? " fails since here" : " passes since here";
+        SortedMap<String, Double> tests = new TreeMap<>();
+        for (Point point : points) {
+            point.sample().bySeed().forEach((seed, value) -> tests.put(point.run() + " " + seed, value));
         }
-        return " passes " + Rounding.percent(passRate.before()) + " → " + Numbers.percent(passRate.after());
+        return new Sample(tests);
     }
 
     private List<String> options(String configuration, int previous, int run) {

@@ -43,9 +43,11 @@ final class EffectTableTest {
 
     /** These columns of the rows that have some evidence. */
     private static List<String> found(Run run, String... columns) throws IOException {
-        return rows(run).stream()
-                .filter(row -> !row.get("evidence").equals("none"))
-                .map(row -> String.join(" ", Stream.of(columns).map(row::get).toList()))
+        return columns(rows(run).stream().filter(row -> !row.get("evidence").equals("none")), columns);
+    }
+
+    private static List<String> columns(Stream<CSVRecord> rows, String... columns) {
+        return rows.map(row -> String.join(" ", Stream.of(columns).map(row::get).toList()))
                 .toList();
     }
 
@@ -70,7 +72,7 @@ final class EffectTableTest {
     }
 
     @Test
-    void eachDesignIsComparedWithTheFirstAndASingleTestCanShowALargeChange() throws IOException {
+    void eachDesignIsComparedWithTheFirstAndASingleTestDecidesNothing() throws IOException {
         List<String> designs = List.of("gossip", "tree", "epoch");
         List<CellRecord> cells = designs.stream()
                 .map(design -> SampleCells.at(Map.of("strategy", design))
@@ -79,8 +81,8 @@ final class EffectTableTest {
                 .toList();
 
         assertEquals(
-                List.of("strategy gossip epoch 5 consistent", "strategy gossip tree 3 consistent"),
-                found(runOf(cells), "condition", "from", "to", "ratio", "evidence"));
+                List.of("strategy gossip epoch 5 undecided", "strategy gossip tree 3 undecided"),
+                columns(rows(runOf(cells)).stream(), "condition", "from", "to", "ratio", "outcome"));
     }
 
     @Test
@@ -108,7 +110,7 @@ final class EffectTableTest {
                 SampleCells.at(Map.of("latency", "1s")).with(MSGS_PER_OP, 5).record(),
                 SampleCells.at(Map.of("latency", "50ms")).with(MSGS_PER_OP, 1).record());
 
-        assertEquals(List.of("latency 50 1000"), found(runOf(cells), "condition", "from", "to"));
+        assertEquals(List.of("latency 50 1000"), columns(rows(runOf(cells)).stream(), "condition", "from", "to"));
     }
 
     @Test
@@ -152,7 +154,7 @@ final class EffectTableTest {
                 1, "seed", 3, (at, cell) -> cell.with(STABLE_P50, at.nodes() == 5 && at.isPartitioned() ? 400 : 100));
 
         assertEquals(
-                List.of("node-count nemesis=partition 4", "nemesis  2"), found(run, "condition", "where", "ratio"));
+                List.of("node-count nemesis=partition 4", "nemesis  2.5"), found(run, "condition", "where", "ratio"));
     }
 
     @Test
@@ -166,7 +168,7 @@ final class EffectTableTest {
 
         assertEquals(
                 "experiment,run-id,variant,metric,condition,from,to,where,settings,before,after,ratio,ratio:low,"
-                        + "ratio:high,p-value,evidence,difference:low,difference:high,kind-of-mean",
+                        + "ratio:high,p-value,evidence,difference:low,difference:high,kind-of-mean,outcome",
                 EffectTable.csv(run).lines().findFirst().orElseThrow());
         assertEquals(
                 List.of("nemesis 4 0 250  clear"),

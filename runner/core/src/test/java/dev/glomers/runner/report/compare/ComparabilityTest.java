@@ -80,7 +80,7 @@ final class ComparabilityTest {
     }
 
     @Test
-    void incomparableFiguresComeLastAndHideNoRegression() {
+    void incomparableFiguresComeLastAndHideNoChange() {
         Run maelstrom = run(MAELSTROM, VIRTUAL, "none", Map.of(Metric.OP_P50, 0.064, Metric.MSGS_PER_OP, 1.0));
         Run bench = run(BENCH, VIRTUAL, "none", Map.of(Metric.OP_P50, 0.389, Metric.MSGS_PER_OP, 2.0));
         List<String> rows = compare(maelstrom, bench, OptionalDouble.of(0.05))
@@ -89,7 +89,7 @@ final class ComparabilityTest {
                 .findings()
                 .map(row -> row.metric().words() + ": " + row.judgement())
                 .toList();
-        assertEquals(List.of("messages per operation: REGRESSION", "median operation latency: NOT_COMPARABLE"), rows);
+        assertEquals(List.of("messages per operation: UNDECIDED", "median operation latency: NOT_COMPARABLE"), rows);
     }
 
     @Test
@@ -102,9 +102,9 @@ final class ComparabilityTest {
         Run bench = run(
                 BENCH, VIRTUAL, "none", Map.of(Metric.OK_FRACTION, 1.0, Metric.MSGS_PER_OP, 2.0, Metric.OP_P95, 66.0));
         ComparisonReport report = compare(maelstrom, bench, OptionalDouble.empty());
-        String headline = "The simulator and Maelstrom agree on the verdicts, but not on every measurement.";
+        String headline = "The simulator and Maelstrom agree on the verdicts, but may differ in some measurements.";
         assertEquals(
-                List.of(Judgement.DIFFERENT, Judgement.UNDECIDED, Judgement.SAME),
+                List.of(Judgement.UNDECIDED, Judgement.UNDECIDED, Judgement.SAME),
                 report.runs().get(0).findings().map(JudgedMetric::judgement).toList());
         for (Format format : List.of(Format.TEXT, Format.MARKDOWN, Format.HTML)) {
             String text = report.as(format);

@@ -12,6 +12,7 @@ import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.archive.SampleRuns;
 import dev.glomers.runner.report.compare.ComparisonReport.Format;
+import dev.glomers.runner.report.compare.ComparisonReport.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -164,19 +165,44 @@ final class ComparisonReportTest {
         assertTrue(report.as(Format.TEXT).contains("what could be compared is the same."), report.as(Format.TEXT));
     }
 
-    @Test
-    void theGateSaysThatOneTestCannotDecideASmallChange() {
-        ComparisonReport report = compare(run(once(1.0)), run(once(1.2)));
+    @ParameterizedTest
+    @ValueSource(doubles = {1.2, 10})
+    void aChangeThatOneTestCannotDecideDoesNotPassTheGate(double factor) {
+        ComparisonReport report = compare(run(once(1.0)), run(once(factor)));
+
         String text = report.as(Format.TEXT);
-        assertTrue(text.startsWith("No clear regression beyond 5 %, but more repeats"), text);
-        assertTrue(text.contains("? may be chance  1.2 ×"), text);
+        assertEquals(Verdict.UNDECIDED, report.verdict());
+        assertTrue(text.startsWith("Undecided: 1 possible regression beyond 5 %."), text);
+        assertTrue(new ComparisonScreen(report, 120).brief().toString().contains("? may be chance"), text);
         assertFalse(report.as(Format.CSV).contains("worse"), report.as(Format.CSV));
-        assertEquals(0, report.regressions());
+        assertEquals(2, report.undecided().size(), "both runs need seeds");
     }
 
     @Test
-    void theGateCatchesTwiceTheMessagesWithoutFaultsInOneTest() {
-        assertEquals(1, compare(run(once(1.0)), run(once(2.0))).regressions());
+    void aGateNeedsNoSeedsToLearnHowLargeAnImprovementIs() {
+        ComparisonReport report = compare(run(seeds(1, 2, 3)), run(seeds(0.9, 1.8, 2.7)));
+
+        assertEquals(Verdict.PASSED, report.verdict());
+        assertEquals(List.of(), report.undecided());
+        assertTrue(report.as(Format.TEXT).startsWith("No regression beyond 5 %."), report.as(Format.TEXT));
+    }
+
+    @Test
+    void aMetricThatTheRunHasLostDoesNotPassTheGate() {
+        Run base = run(once(1).with(Metric.STABLE_P50, 100));
+
+        assertEquals(Verdict.UNDECIDED, compare(base, run(once(1))).verdict());
+    }
+
+    @Test
+    void aLowerPassRateThatMayBeChanceDoesNotPassTheGate() {
+        SampleCells[] before = seeds(1, 1, 1, 1);
+        SampleCells[] after = seeds(1, 1, 1, 1);
+        for (SampleCells test : List.of(before[0], after[0], after[1], after[2])) {
+            test.ended(CellStatus.INVALID, 1, "Lost 17");
+        }
+
+        assertEquals(Verdict.UNDECIDED, compare(run(before), run(after)).verdict());
     }
 
     @Test
@@ -226,29 +252,29 @@ final class ComparisonReportTest {
 
     @Test
     void aChangeWithinTheThresholdIsNoRegression() {
-        assertEquals(0, compare(run(once(1.0)), run(once(1.04))).regressions());
+        assertEquals(Verdict.PASSED, compare(run(once(1.0)), run(once(1.04))).verdict());
     }
 
     @Test
     void aChangeForTheBetterIsNoRegression() {
-        assertEquals(0, compare(run(once(1.0)), run(once(0.5))).regressions());
+        assertEquals(Verdict.PASSED, compare(run(once(1.0)), run(once(0.5))).verdict());
         SampleCells less = SampleCells.cell("a").expectValid().with(Metric.OK_FRACTION, 0.6);
         SampleCells more = SampleCells.cell("a").expectValid().with(Metric.OK_FRACTION, 1);
-        assertEquals(0, compare(run(less), run(more)).regressions(), "of what succeeded, more is better");
-        assertEquals(1, compare(run(more), run(less)).regressions());
+        assertEquals(Verdict.PASSED, compare(run(less), run(more)).verdict(), "of what succeeded, more is better");
+        assertEquals(Verdict.UNDECIDED, compare(run(more), run(less)).verdict());
     }
 
     @Test
     void aChangeThatMayBeChanceIsNoRegressionHoweverGreat() {
         ComparisonReport report = compare(run(seeds(1, 9, 2, 8, 3, 7)), run(seeds(2, 9, 3, 9, 8, 7)));
-        assertEquals(0, report.regressions());
-        assertTrue(report.as(Format.TEXT).contains("no clear change in 1 measurement."), report.as(Format.TEXT));
+        assertEquals(Verdict.UNDECIDED, report.verdict());
+        assertTrue(report.as(Format.TEXT).contains("1 difference is undecided after 6 repeats."), report.as(Format.TEXT));
     }
 
     @Test
     void aChangeOfRepeatedCellsThatIsMoreThanChanceIsARegression() {
         ComparisonReport report =
-                compare(run(seeds(1, 1.01, 1.02, 1.03, 1.04)), run(seeds(1.2, 1.21, 1.22, 1.23, 1.24)));
+                compare(run(seeds(1, 1.01, 1.02, 1.03, 1.04, 1.05)), run(seeds(1.2, 1.21, 1.22, 1.23, 1.24, 1.25)));
         assertEquals(1, report.regressions());
         assertTrue(report.as(Format.TEXT).startsWith("1 regression beyond 5 %."), report.as(Format.TEXT));
     }
@@ -267,7 +293,7 @@ final class ComparisonReportTest {
         ComparisonReport report = ComparisonReport.of(
                 base, "base", List.of(other), Metric.key(), OptionalDouble.empty());
         assertEquals(0, report.regressions());
-        assertTrue(report.as(Format.TEXT).startsWith("2 regressions."), report.as(Format.TEXT));
+        assertTrue(report.as(Format.TEXT).startsWith("1 regression."), report.as(Format.TEXT));
     }
 
     @Test

@@ -3,11 +3,13 @@ package dev.glomers.runner.report.compare;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.report.compare.ComparisonReport.Format;
+import dev.glomers.runner.report.compare.ComparisonReport.Verdict;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,9 +74,9 @@ final class ScopeChangeTest {
     }
 
     @Test
-    void aChangeInEverySettingFailsTheGateWithThreeRepeatsAndShowsInEveryFormat() {
+    void aChangeInEverySettingFailsTheGateAndShowsInEveryFormat() {
         for (IntBinaryOperator seed : List.of(SHARED, OWN)) {
-            ComparisonReport report = gate(noisy(3, seed, 1), noisy(3, seed, 1.2));
+            ComparisonReport report = gate(noisy(6, seed, 1), noisy(6, seed, 1.2));
             assertEquals(1, report.regressions());
             for (Format format : List.of(Format.TEXT, Format.MARKDOWN, Format.HTML)) {
                 assertTrue(
@@ -90,16 +92,27 @@ final class ScopeChangeTest {
 
     @Test
     void settingsThatShareOneSeedAreOneObservation() {
-        assertEquals(0, gate(noisy(1, SHARED, 1), noisy(1, SHARED, 1.2)).regressions());
+        assertEquals(Verdict.UNDECIDED, gate(noisy(1, SHARED, 1), noisy(1, SHARED, 1.2)).verdict());
     }
 
     @Test
     void aRegressionInOneSettingFailsTheGateAlthoughTheMeanHidesIt() {
         Run base = run(SIMULATOR, 5, SHARED, (setting, repeat) -> about(100));
-        Run other = run(SIMULATOR, 5, SHARED, (setting, repeat) -> about(setting == 0 ? 130 : 100));
+        Run other = run(SIMULATOR, 5, SHARED, (setting, repeat) -> about(setting == 0 ? 140 : 100));
         assertEquals(
                 List.of("latency=10,rate=0: REGRESSION", "12 configurations: NEGLIGIBLE"), rows(compare(base, other)));
         assertEquals(1, gate(base, other).regressions());
+    }
+
+    @Test
+    void anUndecidedSettingStopsTheGateAndAloneGetsMoreSeeds() {
+        Run base = run(SIMULATOR, 3, SHARED, (setting, repeat) -> 100);
+        ComparisonReport report = gate(base, run(SIMULATOR, 3, SHARED, (setting, repeat) -> setting == 0 ? 120 : 100));
+
+        assertEquals(Verdict.UNDECIDED, report.verdict());
+        assertEquals(
+                List.of("latency=10,rate=0"),
+                report.undecided().get(0).groups().stream().map(CellGroup::id).toList());
     }
 
     @Test
@@ -107,7 +120,7 @@ final class ScopeChangeTest {
         for (Map<String, String> other : List.of(Map.of("nemesis", "kill"), Map.of("strategy", "tree"))) {
             ofSecondHalf = other;
             Run base = run(SIMULATOR, 3, SHARED, (setting, repeat) -> about(100));
-            Run run = run(SIMULATOR, 3, SHARED, (setting, repeat) -> about(setting < 6 ? 115 : 50 + 50 * repeat));
+            Run run = run(SIMULATOR, 3, SHARED, (setting, repeat) -> about(setting < 6 ? 140 : 50 + 50 * repeat));
             assertEquals(
                     List.of(Judgement.REGRESSION, Judgement.UNDECIDED),
                     compare(base, run)
@@ -121,7 +134,7 @@ final class ScopeChangeTest {
     @Test
     void theSameRuleJudgesTwoEngines() {
         Run maelstrom = run(MAELSTROM, 3, SHARED, (setting, repeat) -> about(60 * (setting + 1)));
-        assertEquals(List.of("12 configurations: DIFFERENT"), rows(compare(maelstrom, noisy(3, SHARED, 1.2))));
+        assertEquals(List.of("12 configurations: DIFFERENT"), rows(compare(maelstrom, noisy(3, SHARED, 1.4))));
         assertEquals(List.of("12 configurations: CLOSE"), rows(compare(maelstrom, noisy(3, SHARED, 1))));
         assertEquals(List.of("12 configurations: UNDECIDED"), rows(compare(maelstrom, noisy(1, SHARED, 1.2))));
     }

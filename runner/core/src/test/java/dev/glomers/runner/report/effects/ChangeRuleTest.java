@@ -106,6 +106,19 @@ final class ChangeRuleTest {
         assertEquals(2, change.ratioInterval().orElseThrow().high(), 1e-9);
     }
 
+    /** The third value of the axis is a pause, which only one seed has met. */
+    @Test
+    void aNoisyLevelHidesNoClearOne() {
+        ChangeRule rule = ChangeRule.USUAL.among(2);
+
+        assertEquals(
+                List.of(Outcome.WORSE, Outcome.UNDECIDED),
+                Stream.of("2021 1915 1735", "38 32 1431")
+                        .map(after -> rule.judge(Metric.STABLE_P95, List.of(contrast("37 33 34", after))))
+                        .map(MetricChange::outcome)
+                        .toList());
+    }
+
     @Test
     void testsWithOtherSeedsArePairedInOrder() {
         for (int firstSeed : List.of(1, 100)) {
