@@ -64,14 +64,20 @@ public record Axis(String name, Scale scale) {
             drawing.text(new Spot(tick.position(), 0, bottom + 16, "middle"), "", tick.text());
         }
         drawing.line("axis", 0, 1, bottom, bottom);
-        if (!name.isEmpty()) {
-            drawing.text(new Spot(0.5, 0, bottom + 33, "middle"), "quiet", title());
+        List<String> lines = titleLines(narrowest);
+        for (int line = 0; line < lines.size(); line++) {
+            drawing.text(new Spot(0.5, 0, bottom + 33 + line * LINE_HEIGHT, "middle"), "quiet", lines.get(line));
         }
     }
 
+    /** The title may reach into the space beside the plot. */
+    private List<String> titleLines(double narrowest) {
+        return name.isEmpty() ? List.of() : TextWidth.PROSE.lines(title(), narrowest + 2 * Panel.RIGHT);
+    }
+
     /** The height that {@link #drawBelow} needs below the plot. */
-    int heightBelow() {
-        return name.isEmpty() ? 21 : 38;
+    int heightBelow(double narrowest) {
+        return name.isEmpty() ? 21 : 24 + titleLines(narrowest).size() * LINE_HEIGHT;
     }
 
     /** Describes the scale for the page's script, which computes values from positions. */

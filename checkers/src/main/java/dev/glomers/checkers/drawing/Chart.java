@@ -154,6 +154,6 @@ public record Chart(String title, List<Entry> legend, String axis, List<Panel> p
         html.add("<svg class=\"drawn plot\" role=\"img\"");
         html.add(" aria-label=\"$\"", panel.title().isEmpty() ? title : panel.title());
         html.add(" height=\"$\" style=\"--left:$px\"$>\n", panel.height(), panel.left(), panel.attributes());
-        html.add("$</svg></div>\n", drawing.markup());
+        html.add("$</svg>$</div>\n", drawing.markup(), panel.data().html(legend));
     }
 }

@@ -30,6 +30,8 @@ public interface Panel {
     /** @param styles the styles in the legend */
     void draw(PanelDrawing drawing, List<MarkStyle> styles);
 
+    PanelData data();
+
     /** Additional attributes for the panel's element in a page. */
     default Markup attributes() {
         return new Markup();

@@ -1,5 +1,7 @@
 package dev.glomers.checkers.drawing;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import static java.util.stream.Collectors.toCollection;
 
 import dev.glomers.checkers.drawing.LabelPlacement.Spot;
@@ -47,13 +49,32 @@ public record PointPanel(String title, int plotHeight, Axis across, Axis upwards
 
     @Override
     public int height() {
-        return TOP + plotHeight + across.heightBelow();
+        return TOP + plotHeight + across.heightBelow(narrowest());
     }
 
     @Override
     public Markup attributes() {
         return Markup.of(" data-x=\"$\" data-y=\"$\"", across.ends(), upwards.ends())
                 .add(" data-top=\"$\" data-bottom=\"$\"", TOP, TOP + plotHeight);
+    }
+
+    @Override
+    public PanelData data() {
+        List<PanelData.Points> points = new ArrayList<>();
+        for (Layer layer : layers) {
+            if (layer.series() >= 0 && layer.kind() != Kind.BANDS) {
+                Map<String, List<Double>> byWords = new LinkedHashMap<>();
+                for (Point point : layer.points()) {
+                    byWords.computeIfAbsent(point.words(), any -> new ArrayList<>())
+                            .addAll(List.of(point.x(), point.y()));
+                }
+                byWords.forEach((words, numbers) -> points.add(new PanelData.Points(layer.series(), words, numbers)));
+            }
+        }
+        // A curve can have marks on its corners.
+        return new PanelData(
+                List.of(across.name(), upwards.name()),
+                points.stream().distinct().toList());
     }
 
     private double x(double value) {

@@ -80,6 +80,20 @@ public record RowPanel(String title, Axis axis, List<Row> rows, int roomForLabel
     }
 
     @Override
+    public PanelData data() {
+        List<PanelData.Points> points = new ArrayList<>();
+        for (Row row : rows) {
+            for (Mark mark : row.marks()) {
+                if (mark.series() >= 0) {
+                    String label = mark.words().isEmpty() ? row.label() : row.label() + ", " + mark.words();
+                    points.add(new PanelData.Points(mark.series(), label, List.of(mark.at())));
+                }
+            }
+        }
+        return new PanelData(List.of(axis.name()), points);
+    }
+
+    @Override
     public int left() {
         double first = TextWidth.PROSE.of(axis.ticksAcross(PHONE).get(0).text()) / 2;
         return Math.max(12 + roomForLabels, (int) first + 1);
@@ -87,7 +101,7 @@ public record RowPanel(String title, Axis axis, List<Row> rows, int roomForLabel
 
     @Override
     public int height() {
-        return TOP + rowHeight() * rows.size() + axis.heightBelow();
+        return TOP + rowHeight() * rows.size() + axis.heightBelow(narrowest());
     }
 
     @Override

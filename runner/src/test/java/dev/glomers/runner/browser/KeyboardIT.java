@@ -1,5 +1,6 @@
 package dev.glomers.runner.browser;
 
+import dev.glomers.runner.archive.Metric;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -55,7 +56,7 @@ final class KeyboardIT {
                 Archive.read(broadcast),
                 "base",
                 List.of(Archive.read(again)),
-                ComparisonReport.USUAL_METRICS,
+                Metric.key(),
                 OptionalDouble.empty());
         comparison = folder.resolve("comparison.html");
         Files.writeString(comparison, compared.as(ComparisonReport.Format.HTML));

@@ -76,7 +76,7 @@ function startPanels(panels) {
   panels.addEventListener("pointermove", event => point(nearest(event)));
   panels.addEventListener("pointerleave", () => point(null));
   panels.addEventListener("click", event => {
-    if (hasModifier(event)) return;
+    if (hasModifier(event) || event.target.closest("button")) return;
     // Where dots overlap, the one with the tip opens, and not the topmost one.
     event.preventDefault();
     open(nearest(event));
@@ -84,6 +84,7 @@ function startPanels(panels) {
   panels.addEventListener("focus", () => { marks = null; if (panels.matches(":focus-visible")) go(place); });
   panels.addEventListener("blur", () => point(null));
   panels.addEventListener("keydown", event => {
+    if (event.target !== panels) return;
     if (event.key in steps) go(place + steps[event.key]);
     else if (event.key === "Enter") open(marks?.[place]);
     else if (event.key === "Escape") point(null);

@@ -1,5 +1,5 @@
-// Gives each table a button that saves it as CSV. A cell gives its data-value, or else its text without signs and separators of
-// thousands. A chart gives the CSV of a hidden table beside it. The attribute data-csv names the file, or turns the button off if empty.
+// Gives each table and each panel of a chart a button that saves it as CSV. A cell gives its data-value, or else its text without signs
+// and separators of thousands. The attribute data-csv of a table names the file, or turns the button off if it is empty.
 
 const FORMULA = /^\s*[=+\-@|%]/;
 const PLAIN_NUMBER = /^-?\d+(\.\d+)?(e[+-]?\d+)?$/i;
@@ -35,10 +35,26 @@ function csvField(text) {
   return /[",\r\n]/.test(harmless) ? `"${harmless.replaceAll('"', '""')}"` : harmless;
 }
 
-function csvOf(parts) {
+function rowsOfParts(parts) {
   const [first, ...others] = parts.map(rowsOf);
-  const rows = first.map((row, index) => [...row, ...others.flatMap(part => part[index].slice(1))]);
-  return rows.map(row => `${row.map(csvField).join(",")}\r\n`).join("");
+  return first.map((row, index) => [...row, ...others.flatMap(part => part[index].slice(1))]);
+}
+
+/** From what PanelData has written. */
+function rowsOfPanel({content}) {
+  const axes = [...content.querySelectorAll("b")].map(axis => axis.textContent);
+  const rows = [...content.querySelectorAll("data")].flatMap(points => {
+    const numbers = points.value.split(" ");
+    return Array.from({length: numbers.length / axes.length},
+      (_, point) => [points.textContent, points.title, ...numbers.slice(point * axes.length, (point + 1) * axes.length)]);
+  });
+  return [["series", "label", ...axes], ...rows];
+}
+
+function csvButton(source, rows) {
+  const save = () => saveFile(`${source.dataset.csv ?? source.closest("[id]")?.id ?? "table"}.csv`, "text/csv",
+    rows().map(row => `${row.map(csvField).join(",")}\r\n`).join(""));
+  return element("button", {type: "button", class: "csv", onclick: save}, "Save as CSV");
 }
 
 function startCsv() {
@@ -46,8 +62,7 @@ function startCsv() {
   for (const table of tables) {
     const parts = [table];
     while (tables.delete(nextPart(parts.at(-1)))) parts.push(nextPart(parts.at(-1)));
-    const name = () => table.dataset.csv ?? table.closest("[id]")?.id ?? "table";
-    const button = element("button", {type: "button", class: "csv", onclick: () => saveFile(`${name()}.csv`, "text/csv", csvOf(parts))}, "Save as CSV");
-    (table.closest(".scroll, .long") ?? parts.at(-1)).after(button);
+    (table.closest(".scroll, .long") ?? parts.at(-1)).after(csvButton(table, () => rowsOfParts(parts)));
   }
+  document.querySelectorAll(".panel > template").forEach(data => data.after(csvButton(data, () => rowsOfPanel(data))));
 }
