@@ -9,6 +9,9 @@
 <article class="finding">
 <p class="claim">@template.claim(sentence = finding.sentence())</p>
 <p>${finding.qualifications()} <span class="quiet">${finding.evidence()}</span></p>
+@if(finding.map().isPresent())
+@template.settingMap(map = finding.map().get())
+@endif
 <div class="figures">
 <div class="chart">$unsafe{Page.chart(finding).html()}</div>
 <div class="numbers">

@@ -24,8 +24,11 @@
 
 **${page.answer().mark().sign()} ${page.answer().headline()}**@for(String sentence : page.answer().sentences()) ${sentence}@endfor
 
-${(page.setup() + ". " + page.faultCaveat()).strip()}
+!{String setup = (page.setup() + ". " + page.faultCaveat()).strip();}
+@if(page.answers().isEmpty())
+${setup}
 
+@endif
 @for(FailedTests failed : page.answer().firstFailures())
 ${failed.mark().sign()} **${failed.label()}**: ${failed.words()}
 
@@ -60,26 +63,31 @@ Warnings about the experiment:
 @if(!answer.name().isEmpty())
 ## ${answer.name()}
 
-${page.setupOf(answer)}
-
 @endif
-@if(!answer.failures().isEmpty())
-**$unsafe{Markdown.prose(String.join(" ", answer.failures()))}**
-
-@endif
+@template.answer(answer = answer)
 @for(Finding finding : answer.findings())
 @template.finding(finding = finding)
 
 ![${Page.chart(finding).title()}]($unsafe{page.chartFile(finding)})
 
-@template.table(table = finding.table().isLarge() ? finding.briefTable() : finding.table())
+@template.table(table = finding.textTable())
 
 @if(!finding.notes().isEmpty())
 $unsafe{Markdown.prose(String.join(" ", finding.notes()))}
 
 @endif
 @endfor
+@if(!answer.name().isEmpty())
+Setup: ${page.setupOf(answer)}
+
+@endif
 @endfor
+@if(!page.answers().isEmpty())
+## Setup
+
+${setup}
+
+@endif
 @if(page.nodes() != null)
 ## Nodes
 

@@ -27,14 +27,11 @@ ${metNothing}
 #### ${answer.name()}
 
 @endif
-@if(!answer.failures().isEmpty())
-**$unsafe{Markdown.prose(String.join(" ", answer.failures()))}**
-
-@endif
+@template.answer(answer = answer)
 @for(Finding finding : answer.findings())
 @template.finding(finding = finding)
 
-@template.table(table = finding.table().isLarge() ? finding.briefTable() : finding.table())
+@template.table(table = finding.textTable())
 
 @endfor
 @endfor

@@ -1,7 +1,6 @@
 package dev.glomers.runner.cli.summary;
 
 import static java.util.Comparator.comparing;
-import static java.util.stream.Collectors.joining;
 
 import dev.glomers.bench.support.Enumeration;
 import dev.glomers.runner.archive.CellGroup;
@@ -9,119 +8,163 @@ import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;
 import dev.glomers.runner.report.answer.Answer;
+import dev.glomers.runner.report.answer.AnswerTable;
 import dev.glomers.runner.report.answer.Finding;
 import dev.glomers.runner.report.format.StatusMark;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** The answers of a run in the terminal. They get as much detail as the screen has room for.
+/**
+ * The answers of a run in the terminal. They get as much detail as the screen has room for.
  *
  * @param others the tests that no answer covers
  */
 record FindingsText(Terminal terminal, List<Answer> answers, List<CellRecord> others) {
     private static final int MAX_NAMED = 4;
 
-    /** What a finding shows. Each one includes those before it. */
-    private enum Detail {
+    /** The parts of an answer, in the order in which they get room. */
+    private enum Rank {
+        /** The failures, and the choice or else the first finding. */
+        LEAD,
+        /** The map to which the lead refers. */
+        MAP_OF_LEAD,
+        DETAILS_OF_LEAD,
         SENTENCE,
-        QUALIFICATIONS,
-        BRIEF_TABLE,
+        MAP,
+        DETAILS,
         TABLE,
+        BRIEF_TABLE,
+        EMPTY_LINE,
+        EVIDENCE,
         NOTES
+    }
+
+    /** Lines that are shown together or not at all. */
+    private static final class Part {
+        private final Rank rank;
+        private final List<String> lines;
+        private boolean isShown;
+        private BooleanSupplier isWanted = () -> true;
+
+        Part(Rank rank, List<String> lines) {
+            this.rank = rank;
+            this.lines = lines;
+        }
+
+        Part onlyIf(BooleanSupplier condition) {
+            isWanted = condition;
+            return this;
+        }
     }
 
     /** Everything, however many lines that takes. */
     void printAll() {
-        lines(Collections.nCopies(findings(), Detail.NOTES), answers.size()).forEach(terminal::println);
+        lines(Integer.MAX_VALUE, true).forEach(terminal::println);
     }
 
-    /** Failures and sentences come first. The room that is left goes to details, beginning with the first finding. */
+    /** The lead of each answer comes first. The room that is left goes to further findings, and then to details. */
     List<String> lines(int room) {
-        List<Detail> details = new ArrayList<>(Collections.nCopies(findings(), Detail.SENTENCE));
-        int shown = 1;
-        while (shown < answers.size() && lines(details, shown + 1).size() <= room) {
+        return lines(room, false);
+    }
+
+    private List<String> lines(int room, boolean isWhole) {
+        List<Part> parts = new ArrayList<>();
+        int shown = 0;
+        for (Answer answer : answers) {
+            List<Part> own = parts(answer, isWhole);
+            if (shown > 0 && height(parts) + own.get(0).lines.size() + rest(shown + 1).size() > room) {
+                break;
+            }
+            own.get(0).isShown = true;
+            parts.addAll(own);
             shown++;
         }
-        for (Detail more : List.of(Detail.QUALIFICATIONS, Detail.BRIEF_TABLE, Detail.TABLE)) {
-            for (int index = 0; index < findings(shown); index++) {
-                Detail before = details.set(index, more);
-                if (lines(details, shown).size() > room) {
-                    details.set(index, before);
-                }
-            }
+        List<String> rest = rest(shown);
+        for (Part part : parts.stream().sorted(comparing(it -> it.rank)).toList()) {
+            part.isShown |= part.isWanted.getAsBoolean() && height(parts) + part.lines.size() + rest.size() <= room;
         }
-        return lines(details, shown);
+        List<String> lines = new ArrayList<>();
+        parts.stream().filter(part -> part.isShown).forEach(part -> lines.addAll(part.lines));
+        lines.addAll(rest);
+        return lines.get(lines.size() - 1).isEmpty() ? lines.subList(0, lines.size() - 1) : lines;
     }
 
-    private int findings() {
-        return findings(answers.size());
+    private static int height(List<Part> parts) {
+        return parts.stream().filter(part -> part.isShown).mapToInt(part -> part.lines.size()).sum();
     }
 
-    private int findings(int shownAnswers) {
-        return answers.stream()
-                .limit(shownAnswers)
-                .mapToInt(answer -> answer.findings().size())
-                .sum();
-    }
-
-    private List<String> lines(List<Detail> details, int shownAnswers) {
-        return terminal.linesOf(screen -> {
-            int index = 0;
-            for (Answer answer : answers.subList(0, shownAnswers)) {
-                String name = answer.name().isEmpty() ? "" : answer.name() + ": ";
-                if (!answer.failures().isEmpty()) {
-                    screen.text(name + String.join(" ", answer.failures()), Style.BOLD);
-                }
-                for (Finding finding : answer.findings()) {
-                    if (index > 0 && details.get(index - 1).compareTo(Detail.BRIEF_TABLE) >= 0) {
-                        screen.println();
-                    }
-                    print(screen, name, finding, details.get(index++));
-                }
-            }
-            printOthers(screen, answers.subList(shownAnswers, answers.size()));
+    /** In the order of the screen. The lead is the first. */
+    private List<Part> parts(Answer answer, boolean isWhole) {
+        List<Part> parts = new ArrayList<>();
+        List<String> lead = new ArrayList<>();
+        if (!answer.failures().isEmpty()) {
+            lead.addAll(bold(answer.prefix() + String.join(" ", answer.failures())));
+        }
+        answer.choice().ifPresent(choice -> {
+            lead.addAll(bold(answer.prefix() + choice.sentence()));
+            parts.add(new Part(Rank.LEAD, lead));
+            parts.add(new Part(Rank.DETAILS_OF_LEAD, detail(choice.details())));
+            choice.map().ifPresent(map -> parts.add(new Part(Rank.MAP_OF_LEAD, table(map))));
         });
+        for (Finding finding : answer.findings()) {
+            boolean isLead = parts.isEmpty();
+            List<String> claim = bold((answer.prefix() + finding.sentence() + " " + String.join(" ", finding.caveats())).strip());
+            Part sentence = isLead
+                    ? new Part(Rank.LEAD, Stream.concat(lead.stream(), claim.stream()).toList())
+                    : new Part(Rank.SENTENCE, claim);
+            parts.add(sentence);
+            parts.addAll(below(sentence, finding, isWhole));
+        }
+        return parts;
     }
 
-    private static void print(Terminal screen, String name, Finding finding, Detail detail) {
-        if (detail == Detail.SENTENCE) {
-            screen.text((name + finding.sentence() + " " + String.join(" ", finding.caveats())).strip(), Style.BOLD);
-            return;
-        }
-        screen.text(name + finding.sentence(), Style.BOLD);
-        String more = Stream.of(
-                        finding.qualifications(),
-                        finding.evidence(),
-                        detail == Detail.NOTES ? String.join(" ", finding.notes()) : "")
-                .filter(sentence -> !sentence.isEmpty())
-                .collect(joining(" "));
-        if (!more.isEmpty()) {
-            screen.detail(more);
-        }
-        if (detail != Detail.QUALIFICATIONS) {
-            TableText whole = new TableText(screen, finding.table());
-            boolean isWhole = detail == Detail.NOTES
-                    || finding.contests().size() == 1
-                    || detail == Detail.TABLE && whole.fitsAcross();
-            (isWhole ? whole : new TableText(screen, finding.briefTable())).print();
-        }
+    private List<Part> below(Part sentence, Finding finding, boolean isWhole) {
+        boolean isLead = sentence.rank == Rank.LEAD;
+        AnswerTable whole = finding.table().shortened();
+        boolean fits = isWhole || new TableText(terminal, whole).fitsAcross();
+        Part table = new Part(Rank.TABLE, table(whole)).onlyIf(() -> sentence.isShown && fits);
+        Part brief = new Part(Rank.BRIEF_TABLE, table(finding.briefTable().shortened()))
+                .onlyIf(() -> sentence.isShown && !table.isShown && !finding.dependsOnSetting());
+        BooleanSupplier follows = () -> sentence.isShown;
+        return List.of(
+                new Part(isLead ? Rank.DETAILS_OF_LEAD : Rank.DETAILS, detail(finding.details())).onlyIf(follows),
+                new Part(Rank.EVIDENCE, detail(finding.evidence())).onlyIf(follows),
+                new Part(Rank.NOTES, detail(String.join(" ", finding.notes()))).onlyIf(() -> isWhole),
+                new Part(isLead && finding.dependsOnSetting() ? Rank.MAP_OF_LEAD : Rank.MAP, finding.map().map(this::table).orElse(List.of())).onlyIf(follows),
+                table,
+                brief,
+                new Part(Rank.EMPTY_LINE, List.of("")).onlyIf(() -> table.isShown || brief.isShown));
     }
 
-    /** Those that did not pass come first. */
-    private void printOthers(Terminal screen, List<Answer> leftOut) {
-        Map<String, List<CellRecord>> parts = new LinkedHashMap<>();
-        leftOut.forEach(answer -> parts.put(answer.name(), answer.cells()));
-        parts.putAll(CellGroup.by(others, CellRecord::name));
-        List<String> names = parts.entrySet().stream()
-                .sorted(comparing(part -> StatusMark.ofAll(part.getValue()).isAsExpected()))
-                .map(part -> StatusMark.ofAll(part.getValue()).sign() + " " + Terminal.printable(part.getKey()))
+    private List<String> bold(String text) {
+        return terminal.linesOf(screen -> screen.text(text, Style.BOLD));
+    }
+
+    private List<String> detail(String text) {
+        return text.isEmpty() ? List.of() : terminal.linesOf(screen -> screen.detail(text));
+    }
+
+    private List<String> table(AnswerTable table) {
+        return terminal.linesOf(screen -> new TableText(screen, table).print());
+    }
+
+    /** Names the cases that follow so many answers, and those without an answer. */
+    private List<String> rest(int shown) {
+        Map<String, List<CellRecord>> cases = new LinkedHashMap<>();
+        answers.subList(shown, answers.size()).forEach(answer -> cases.put(answer.name(), answer.cells()));
+        cases.putAll(CellGroup.by(others, CellRecord::name));
+        if (cases.isEmpty()) {
+            return List.of();
+        }
+        List<String> failed = cases.keySet().stream()
+                .filter(name -> !StatusMark.ofAll(cases.get(name)).isAsExpected())
                 .toList();
-        if (!names.isEmpty()) {
-            screen.text("Also in the report: " + Enumeration.some(names, MAX_NAMED));
-        }
+        String text = "The report also has the results of " + Enumeration.some(List.copyOf(cases.keySet()), MAX_NAMED) + "."
+                + (failed.isEmpty() ? "" : " Not all tests pass in " + Enumeration.some(failed, MAX_NAMED) + ".");
+        return terminal.linesOf(screen -> screen.text(Terminal.printable(text)));
     }
 }

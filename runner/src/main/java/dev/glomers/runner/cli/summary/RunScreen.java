@@ -33,7 +33,6 @@ import dev.glomers.runner.report.FailedTests;
 import dev.glomers.runner.report.RunConclusion;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.answer.Answer;
-import dev.glomers.runner.report.command.MoreRepeats;
 import dev.glomers.runner.report.command.NextStep;
 import dev.glomers.runner.report.command.RerunCommands;
 import dev.glomers.runner.report.command.TestHints;
@@ -47,7 +46,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -67,17 +65,20 @@ public record RunScreen(Terminal terminal, Run run) {
     private static final int MAX_NAMED = 12;
 
     public void print(Optional<Diagnosis> diagnosis) {
+        List<Answer> answers = comparisons();
+        List<CellRecord> unexplained = unexplained(answers);
         List<String> question =
                 terminal.linesOf(part -> part.title(run.manifest().question()));
         List<String> ending = terminal.linesOf(part -> new RunScreen(part, run).printEnding());
         int room = Math.max(MIN_ANSWER_LINES, LINES - question.size() - ending.size());
-        List<String> answer = answer(room);
+        List<String> answer = answers.isEmpty() ? tests(room) : findings(answers, room);
         int spare = room - answer.size();
 
-        boolean isAnswerLast = isAnswerLast() || hasComparison();
-        if (isAnswerLast && run.cells().stream().anyMatch(RunScreen::hasProblem)) {
+        boolean isAnswerLast = isAnswerLast() || !answers.isEmpty();
+        List<CellRecord> failed = unexplained.stream().filter(RunScreen::hasProblem).toList();
+        if (isAnswerLast && !failed.isEmpty()) {
             terminal.println();
-            printFailures(diagnosis);
+            printFailures(failed, diagnosis);
         }
         if (spare > 1 || isAnswerLast) {
             terminal.println();
@@ -88,7 +89,7 @@ public record RunScreen(Terminal terminal, Run run) {
             terminal.println();
         }
         if (!isAnswerLast) {
-            printFailures(diagnosis);
+            printFailures(failed, diagnosis);
         }
         ending.forEach(terminal::println);
     }
@@ -142,40 +143,27 @@ public record RunScreen(Terminal terminal, Run run) {
         return run.manifest().plan().stream().anyMatch(planned -> planned.report() != null);
     }
 
-    /** How to choose another comparison, and how to decide an open one. */
+    /** How to choose another comparison, unless the experiment names one, or its limits have already decided. */
     private List<String> advice(List<Answer> answers) {
-        return terminal.linesOf(part -> {
-            answers.stream()
-                    .limit(1)
-                    .filter(first -> !first.summary().isChosen())
-                    .forEach(first -> {
-                        part.text("To compare something else, add a line like this to the experiment:", Style.FAINT);
-                        part.detail(first.key());
-                    });
-            // The screen may have no room for a later answer that nobody has asked for.
-            OptionalInt repeats = answers.stream()
-                    .filter(answer -> answer.summary().isChosen() || answer.equals(answers.get(0)))
-                    .filter(Answer::isOpen)
-                    .mapToInt(Answer::moreRepeats)
-                    .max();
-            repeats.ifPresent(count -> MoreRepeats.command(run, count)
-                    .ifPresent(command ->
-                            part.pasteable("More repeats may settle it: ", TestHints.forThisShell(command))));
-        });
+        return terminal.linesOf(part -> answers.stream()
+                .limit(1)
+                .filter(first -> !first.summary().isChosen() && first.choice().isEmpty())
+                .forEach(first -> {
+                    part.text("To compare something else, add a line like this to the experiment:", Style.FAINT);
+                    part.detail(first.key());
+                }));
     }
 
     /** A solver with two programs for one challenge still asks for the verdict of each challenge, and for no comparison. */
-    private boolean hasComparison() {
-        return Answer.of(Variation.of(run)).stream()
+    private List<Answer> comparisons() {
+        List<Answer> answers = Answer.of(Variation.of(run));
+        boolean hasComparison = answers.stream()
                 .flatMap(answer -> answer.cells().stream())
                 .anyMatch(cell -> !OwnNodes.isVariant(cell.parameters()));
+        return hasComparison ? answers : List.of();
     }
 
-    private List<String> answer(int room) {
-        if (!hasComparison()) {
-            return tests(room);
-        }
-        List<Answer> answers = Answer.of(Variation.of(run));
+    private List<String> findings(List<Answer> answers, int room) {
         List<String> advice = advice(answers);
         Set<String> covered = answers.stream()
                 .flatMap(answer -> answer.cells().stream())
@@ -213,10 +201,15 @@ public record RunScreen(Terminal terminal, Run run) {
         return lines.size() + more.size() <= room && lines.addAll(more);
     }
 
+    /** A sweep must cross its limit to find it, so the tests beyond it are part of the answer, and no failures to look into. */
+    private List<CellRecord> unexplained(List<Answer> answers) {
+        return run.cells().stream()
+                .filter(cell -> answers.stream().noneMatch(answer -> answer.explains(cell)))
+                .toList();
+    }
+
     /** Tells each cause once. The different kinds of failure get the full explanations. */
-    private void printFailures(Optional<Diagnosis> diagnosis) {
-        List<CellRecord> failed =
-                run.cells().stream().filter(RunScreen::hasProblem).toList();
+    private void printFailures(List<CellRecord> failed, Optional<Diagnosis> diagnosis) {
         List<String> programs = Axes.ofPrograms(failed);
         // One test stands for those of its case and program that ended alike.
         List<CellRecord> ofCases = CellGroup.by(
@@ -468,7 +461,8 @@ public record RunScreen(Terminal terminal, Run run) {
                     TestHints.forThisShell("glomers run --resume " + ShellWords.quoted(run.directory())));
         }
         printPlainMaelstrom();
-        NextStep.afterRun(run).ifPresent(step -> terminal.pasteable("Next: ", TestHints.forThisShell(step.command())));
+        List<CellRecord> cells = run.cells().stream().anyMatch(RunScreen::hasProblem) ? unexplained(comparisons()) : run.cells();
+        NextStep.afterRun(run, cells).ifPresent(step -> terminal.pasteable("Next: ", TestHints.forThisShell(step.command())));
     }
 
     /** One command is enough, for the first test whose result may be another one there. */

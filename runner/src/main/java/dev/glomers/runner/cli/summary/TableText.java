@@ -17,7 +17,7 @@ record TableText(Terminal terminal, AnswerTable table) {
     private static final int GAP = 2;
     private static final List<Integer> BAR_WIDTHS = List.of(12, 6, 3);
 
-    private static final int MIN_HEADING_COLUMNS = 15;
+    private static final int MIN_HEADING_COLUMNS = 18;
 
     /** Lines of the same width, which stand beside others and end on the same line. */
     private record Block(List<String> lines) {
@@ -109,7 +109,8 @@ record TableText(Terminal terminal, AnswerTable table) {
     private Block column(int index, int barWidth) {
         List<AnswerTable.Entry> entries =
                 table.rows().stream().map(row -> row.entries().get(index)).toList();
-        Block values = Block.of(entries.stream().map(AnswerTable.Entry::text).toList(), true);
+        boolean hasFigures = table.rows().stream().flatMap(row -> row.entries().stream()).anyMatch(it -> !Double.isNaN(it.mean()));
+        Block values = Block.of(entries.stream().map(AnswerTable.Entry::text).toList(), hasFigures);
         double largest = table.largest();
         Block bars = Block.of(
                 entries.stream()

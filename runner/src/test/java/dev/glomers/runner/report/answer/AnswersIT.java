@@ -75,7 +75,7 @@ final class AnswersIT {
         ReportChoice choice = new ReportChoice(List.of("msgs-per-op", "downtime"), "latency");
         List<Finding> findings = Answer.of(Variation.of(run, choice)).get(0).findings();
         Statement downtime = findings.get(1).statement();
-        assertFalse(downtime.effect().orElseThrow().isClear(), downtime::toString);
+        assertFalse(downtime.stated().stream().anyMatch(Gap::isClear), downtime::sentence);
         assertEquals(Optional.empty(), downtime.axis());
     }
 

@@ -2,6 +2,7 @@ package dev.glomers.runner.report.analysis;
 
 import static java.util.Comparator.comparing;
 
+import dev.glomers.bench.support.Enumeration;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.ReportChoice;
 import dev.glomers.runner.report.format.Axes;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * An axis along which tests can be compared.
@@ -92,15 +94,34 @@ public record Dimension(List<String> parameters, List<String> values, List<Strin
         return SettingWords.range(parameters.get(0), values.get(from), values.get(to));
     }
 
-    /** {@code with 5 nodes}, or {@code for raft}. */
-    public String where(int index) {
-        return (isOfPrograms() && !isNumeric ? "for " : "with ") + words(index);
+    /** The axis of a chart, with its unit: {@code flush-interval in ms}. */
+    public String title() {
+        boolean hasTimes = isNumeric && !values.stream().allMatch(Axes::isNumber);
+        return hasTimes ? name() + " in ms" : SettingWords.axis(name());
     }
 
-    /** What can follow "with": {@code 5 nodes}, {@code kills}, {@code star}. */
-    public String words(int index) {
+    public List<Integer> indexes() {
+        return IntStream.range(0, size()).boxed().toList();
+    }
+
+    /** {@code with 5 nodes}, {@code for raft}, {@code under slow}. */
+    public String where(int index) {
+        return where(List.of(index));
+    }
+
+    /** The same for any of several values. */
+    public String where(List<Integer> indexes) {
+        return SettingWords.together(List.of(place(indexes)));
+    }
+
+    public SettingWords.Place place(List<Integer> indexes) {
         return isOfPrograms() && !isNumeric
-                ? labels.get(index)
-                : SettingWords.atAnyOf(parameters.get(0), List.of(values.get(index)));
+                ? new SettingWords.Place("for", Enumeration.and(indexes.stream().map(labels::get).toList()))
+                : SettingWords.place(parameters.get(0), indexes.stream().map(values::get).toList());
+    }
+
+    /** A value without a preposition: {@code 5 nodes}, {@code slow}, {@code star}. */
+    public String words(int index) {
+        return place(List.of(index)).words();
     }
 }

@@ -2,7 +2,6 @@ package dev.glomers.runner.report.answer;
 
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
-import dev.glomers.runner.report.effects.MeanScale;
 import dev.glomers.runner.report.effects.Sample;
 import dev.glomers.runner.report.effects.Variant;
 import dev.glomers.runner.report.format.StatusMark;
@@ -35,6 +34,11 @@ public record Alternative(int index, String name, List<CellRecord> cells) {
         return !cells.isEmpty() && cells.stream().allMatch(Variant::isMeasured) && !fallsShort();
     }
 
+    /** Whether some test is valid, and none has failed or missed a limit. */
+    boolean meetsLimits() {
+        return cells.stream().anyMatch(Variant::isMeasured) && !fallsShort();
+    }
+
     /**
      * The values that count for a configuration. There are none if a test has failed, because the others are then the lucky ones.
      * Lost and duplicated values are the exception, since they measure the failure itself.
@@ -61,8 +65,8 @@ public record Alternative(int index, String name, List<CellRecord> cells) {
     }
 
     /** The alternative must have the metric. */
-    double mean(MeanScale scale) {
-        return scale.mean(List.of(sample(scale.metric())));
+    double mean(Metric metric) {
+        return sample(metric).mean();
     }
 
     /** The sign beside the mean of this metric, or in its place. */

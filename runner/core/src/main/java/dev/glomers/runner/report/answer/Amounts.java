@@ -4,7 +4,6 @@ import dev.glomers.checkers.text.Rounding;
 import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.effects.ChangeRule;
-import dev.glomers.runner.report.effects.Factorial;
 import dev.glomers.runner.report.effects.MetricChange;
 import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.support.statistics.Interval;
@@ -26,16 +25,37 @@ public final class Amounts {
         return UnitFormat.exact(Rounding.share(share, 3, limits).movePointRight(2)) + " %";
     }
 
-    /** {@code 47 to 2,000 ms}. */
+    /** {@code 47 to 2,000 ms}, or one figure if the two look alike. */
     static String range(Metric metric, double from, double to) {
-        String first =
-                metric.unit() == Metric.Unit.FRACTION ? of(metric, from) : Numbers.figure(metric, from, List.of(0.0));
-        return first + " to " + of(metric, to);
+        return of(metric, from).equals(of(metric, to)) ? of(metric, to) : pair(metric, from, " to ", to);
+    }
+
+    /** Two figures that share their unit: {@code 77 against 147 ms}. */
+    static String pair(Metric metric, double first, String between, double second) {
+        boolean isShare = metric.unit() == Metric.Unit.FRACTION;
+        return (isShare ? of(metric, first) : Numbers.figure(metric, first, List.of(0.0))) + between + of(metric, second);
+    }
+
+    /** {@code fewest messages per operation}, {@code highest throughput}. */
+    static String best(Metric metric) {
+        if (metric.isPlural()) {
+            return (metric.lessIsBetter() ? "fewest " : "most ") + metric.words();
+        }
+        return (metric.lessIsBetter() ? "lowest " : "highest ") + metric.words();
+    }
+
+    static String repeats(int count) {
+        return count == 1 ? "one repeat" : count + " repeats";
+    }
+
+    /** {@code both}, {@code all 3}. */
+    static String all(long count) {
+        return count == 2 ? "both" : "all " + UnitFormat.count(count);
     }
 
     /** {@code from 47 to 2,000 ms}. */
     static String fromTo(MetricChange effect) {
-        return "from " + range(effect.metric(), effect.before(), effect.after());
+        return "from " + pair(effect.metric(), effect.before(), " to ", effect.after());
     }
 
     /** A factor says nothing about a share, or about a latency that was next to nothing. */
@@ -46,50 +66,54 @@ public final class Amounts {
                 && Math.min(effect.before(), effect.after()) >= ChangeRule.resolution(metric);
     }
 
-    /** {@code 3.7 times}. */
-    static String times(double ratio) {
-        return twoDigits(ratio) + " times";
-    }
-
-    /** {@code 42 times}, or {@code by 30 %} for less than twice as much. The effect must have a factor. */
+    /** {@code 42 times as high}, or {@code 30 % higher} for less than twice as much. The effect must have a factor. */
     static String factor(MetricChange effect) {
-        return effect.ratio() >= 2 ? times(effect.ratio()) : "by " + Numbers.percent(Math.abs(effect.share()));
+        boolean isPlural = effect.metric().isPlural();
+        if (effect.ratio() >= 2) {
+            String ratio = twoDigits(effect.ratio());
+            return (ratio.equals("2") ? "twice" : ratio + " times") + (isPlural ? " as many" : " as high");
+        }
+        String more = isPlural ? " more" : " higher";
+        String less = isPlural ? " fewer" : " lower";
+        return Numbers.percent(Math.abs(effect.share())) + (effect.isRise() ? more : less);
     }
 
     static String twoDigits(double value) {
         return UnitFormat.grouped(new BigDecimal(value, new MathContext(2)));
     }
 
-    /** {@code the ratio is 7.8 (95 % interval: 6.6 to 9.1)}. The effect must have an interval. */
+    /** {@code the 95 % interval of the factor is 6.6 to 9.1}. The effect must have an interval. */
     static String withInterval(MetricChange effect) {
+        String subject = "the " + ChangeRule.INTERVAL_NAME + " of the ";
+        if (hasFactor(effect) && effect.ratio() >= 2) {
+            Interval ratio = effect.ratioInterval().orElseThrow();
+            return subject + "factor is " + ends(ratio, 1, "");
+        }
+        subject += "difference is ";
         if (hasFactor(effect)) {
             Interval ratio = effect.ratioInterval().orElseThrow();
-            return effect.ratio() >= 2
-                    ? "the ratio is " + twoDigits(effect.ratio())
-                            + interval(twoDigits(ratio.low()), twoDigits(ratio.high()))
-                    : difference(effect.share(), new Interval(ratio.low() - 1, ratio.high() - 1), 100, " %");
+            return subject + ends(new Interval(ratio.low() - 1, ratio.high() - 1), 100, "+") + " %";
         }
         Metric.Unit unit = effect.metric().unit();
-        double change = effect.after() - effect.before();
+        Interval difference = effect.interval().orElseThrow();
         return unit == Metric.Unit.FRACTION
-                ? difference(change, effect.interval().orElseThrow(), 100, " percentage points")
-                : difference(change, effect.interval().orElseThrow(), 1, (" " + unit.suffix()).stripTrailing());
+                ? subject + ends(difference, 100, "+") + " percentage points"
+                : (subject + ends(difference, 1, "+") + " " + unit.suffix()).strip();
     }
 
-    private static String difference(double value, Interval interval, int scale, String unit) {
-        return "the difference is " + signed(scale * value) + unit
-                + interval(signed(scale * interval.low()), signed(scale * interval.high()));
-    }
-
-    private static String interval(String low, String high) {
-        return " (" + Numbers.percent(1 - Factorial.ERROR_RATE) + " interval: " + low + " to " + high + ")";
+    /** With two digits, or with three if the ends would look alike. */
+    private static String ends(Interval interval, int scale, String plus) {
+        double low = scale * interval.low();
+        double high = scale * interval.high();
+        int digits = twoDigits(low).equals(twoDigits(high)) ? 3 : 2;
+        return signed(low, digits, plus) + " to " + signed(high, digits, plus);
     }
 
     static String capitalized(String words) {
         return Character.toUpperCase(words.charAt(0)) + words.substring(1);
     }
 
-    private static String signed(double value) {
-        return (value < 0 ? "−" : value > 0 ? "+" : "") + twoDigits(Math.abs(value));
+    private static String signed(double value, int digits, String plus) {
+        return (value < 0 ? "−" : value > 0 ? plus : "") + UnitFormat.grouped(new BigDecimal(Math.abs(value), new MathContext(digits)));
     }
 }

@@ -1,12 +1,18 @@
 package dev.glomers.runner.report.answer;
 
+import static java.util.Comparator.comparingInt;
+
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.format.StatusMark;
+import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The table of a finding or of a history. Its texts have no control characters.
@@ -23,6 +29,9 @@ public record AnswerTable(List<String> headings, List<String> subheadings, List<
     /** A page folds a table with more entries than this. */
     private static final int MAX_OPEN_ENTRIES = 72;
 
+    /** Fewer equal rows are easier to read as they are. */
+    private static final int MIN_MERGED_ROWS = 4;
+
     /**
      * @param entries one for each subheading of the first heading, then of the second, and so on
      */
@@ -37,7 +46,7 @@ public record AnswerTable(List<String> headings, List<String> subheadings, List<
     /**
      * @param value a mean; empty if the mark says it all
      * @param remark the count of the tests that were not valid, or the ratio of a step in a history; may be empty
-     * @param mean the value as a number, for a bar or a shade; 0 if there is none
+     * @param mean the value as a number, for a bar, a shade or a CSV file; NaN if there is none
      * @param example the test to which a page links, if any
      */
     public record Entry(String value, StatusMark mark, String remark, double mean, Optional<CellRecord> example) {
@@ -46,13 +55,18 @@ public record AnswerTable(List<String> headings, List<String> subheadings, List<
         }
 
         static Entry of(String value, StatusMark mark) {
-            return new Entry(value, mark, "", 0);
+            return new Entry(value, mark, "", Double.NaN);
         }
 
         /** From 0 to 100, and darker for worse values. The root keeps small costs apart. */
         public int shade(double largest, Metric metric) {
             double share = mean / largest;
-            return mean <= 0 ? 0 : (int) Math.round(100 * Math.sqrt(metric.lessIsBetter() ? share : 1 - share));
+            return mean > 0 ? (int) Math.round(100 * Math.sqrt(metric.lessIsBetter() ? share : 1 - share)) : 0;
+        }
+
+        /** The mean with all its digits, for a CSV file; may be empty. */
+        public String number() {
+            return Double.isNaN(mean) ? "" : BigDecimal.valueOf(mean).stripTrailingZeros().toPlainString();
         }
 
         /** {@code 17.2}, {@code ▲ 1,630}, {@code ✗ 2/3}, {@code ✓}. */
@@ -63,6 +77,25 @@ public record AnswerTable(List<String> headings, List<String> subheadings, List<
 
     public boolean isLarge() {
         return rows.size() * subheadings.size() > MAX_OPEN_ENTRIES;
+    }
+
+    /** The same table for text, in which the rows that have nothing but its commonest entry are one row. */
+    public AnswerTable shortened() {
+        Function<Row, List<String>> texts = row -> row.entries().stream().map(it -> it.text() + it.remark()).distinct().toList();
+        List<Row> alike = CellGroup.by(rows.subList(1, rows.size()), texts).entrySet().stream()
+                .filter(group -> group.getKey().size() == 1)
+                .map(Map.Entry::getValue)
+                .max(comparingInt(List::size))
+                .orElse(List.of());
+        if (alike.size() < MIN_MERGED_ROWS || alike.stream().anyMatch(row -> row.mark() != StatusMark.GOOD)) {
+            return this;
+        }
+        Row merged = new Row("the other " + alike.size(), StatusMark.GOOD, alike.get(0).entries());
+        return new AnswerTable(
+                headings,
+                subheadings,
+                Stream.concat(rows.stream().filter(row -> !alike.contains(row)), Stream.of(merged)).toList(),
+                note);
     }
 
     /** The name of each column of a table with one heading. */
@@ -85,6 +118,7 @@ public record AnswerTable(List<String> headings, List<String> subheadings, List<
         return rows.stream()
                 .flatMap(row -> row.entries().stream().limit(subheadings.size()))
                 .mapToDouble(Entry::mean)
+                .filter(Double::isFinite)
                 .max()
                 .orElse(0);
     }

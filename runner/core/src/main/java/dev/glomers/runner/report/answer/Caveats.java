@@ -3,12 +3,10 @@ package dev.glomers.runner.report.answer;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.support.Enumeration;
 import dev.glomers.bench.workload.Workloads;
-import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.analysis.CaseSummary;
-import dev.glomers.runner.report.analysis.Dimension;
 import dev.glomers.runner.report.analysis.Parameter;
 import dev.glomers.runner.report.effects.ChangeRule;
 import dev.glomers.runner.report.effects.Sample;
@@ -17,7 +15,7 @@ import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.report.format.SafeText;
 import dev.glomers.runner.report.format.SettingWords;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
@@ -37,29 +35,22 @@ record Caveats(Finding finding) {
     List<String> decisive() {
         List<String> caveats = new ArrayList<>();
         CaseSummary summary = finding.summary();
-        finding.comparison()
-                .filter(it -> finding.statement().effect().isPresent()
-                        && it.settings().size() < finding.contests().size())
-                .ifPresent(it -> caveats.add("This covers %s of %s. The others lack a value, or have failed tests."
-                        .formatted(
-                                it.settings().size(),
-                                Plural.of(finding.contests().size(), "setting"))));
+        if (finding.settings().size() < finding.contests().size()) {
+            caveats.add("This covers %s of the %s settings. The others lack a value, or have failed tests."
+                    .formatted(finding.settings().size(), finding.contests().size()));
+        }
         double unserved = configurations()
                 .mapToDouble(tests ->
                         1 - Sample.meanOf(tests.cells(), Metric.SERVED_FRACTION).orElse(1.0))
                 .max()
                 .orElse(0);
         if (finding.metric().isResponseTime() && unserved >= UNSERVED_SHARE) {
-            caveats.add("This leaves out the unserved requests, up to " + Numbers.percent(unserved) + " of all.");
+            caveats.add("Up to " + Numbers.percent(unserved) + " of the requests were not served, and have no latency.");
         }
         if (!summary.confounders().isEmpty() && summary.by().isOfPrograms()) {
             caveats.add("The cases also differ in " + Enumeration.and(summary.confounders()) + ".");
         }
-        if (isBelowOneHop()
-                && finding.statement()
-                        .effect()
-                        .filter(effect -> !effect.hasRatio())
-                        .isPresent()) {
+        if (isBelowOneHop() && finding.statement().stated().stream().anyMatch(gap -> !gap.change().hasRatio())) {
             caveats.add("0 ms means that no read came early enough to miss the value.");
         }
         double lowestLimit =
@@ -68,7 +59,7 @@ record Caveats(Finding finding) {
                 && isBelowOneHop()
                 && configurations().anyMatch(tests -> {
                     double hop = longestHoldMs(tests.cells().get(0));
-                    double mean = tests.mean(finding.scale());
+                    double mean = tests.mean(finding.metric());
                     return mean < Math.min(hop, lowestLimit) && mean + hop >= lowestLimit;
                 })) {
             caveats.add(
@@ -80,10 +71,10 @@ record Caveats(Finding finding) {
     List<String> others() {
         Metric metric = finding.metric();
         List<String> notes = new ArrayList<>();
-        if (CellGroup.areRepeated(CellGroup.of(finding.summary().cells()))
-                || finding.contests().size() > 1) {
-            notes.add(
-                    "The figures are " + (finding.scale().isLogarithmic() ? "geometric " : "") + "means of the tests.");
+        IntSummaryStatistics repeats = configurations().mapToInt(it -> it.sample(metric).size()).summaryStatistics();
+        if (repeats.getMax() > 1) {
+            notes.add("The figures are means of %s%s repeats."
+                    .formatted(repeats.getMin() < repeats.getMax() ? repeats.getMin() + " to " : "", repeats.getMax()));
         }
         if (isBelowOneHop()) {
             notes.add("Values take at least this long to reach all nodes. The figures get more exact with a higher rate"
@@ -105,27 +96,11 @@ record Caveats(Finding finding) {
         if (ChangeRule.isLatency(metric) && hasMeanBelow(test -> 1)) {
             notes.add("Latencies that differ by less than 1 ms count as equal.");
         }
-        finding.summary()
-                .designs()
-                .map(this::untouched)
-                .filter(names -> !names.isEmpty())
-                .ifPresent(names -> notes.add("No fault affected a message of " + Enumeration.and(names) + "."));
         if (waitsInLine() && metric.isResponseTime() && hasMeanBelow(test -> HELD_LATENCIES * longestHoldMs(test))) {
             notes.add(
                     "These latencies include the time that a request waits behind slower messages. See glomers help overtaking.");
         }
         return notes;
-    }
-
-    /** The designs that had faults, all of which met nothing. */
-    private List<String> untouched(Dimension designs) {
-        Map<String, Boolean> isUntouched = new LinkedHashMap<>();
-        for (CellRecord cell : finding.summary().cells()) {
-            cell.faultEffects()
-                    .forEach(it -> isUntouched.merge(designs.label(cell), it.metNothing(), Boolean::logicalAnd));
-        }
-        isUntouched.values().removeIf(it -> !it);
-        return List.copyOf(isUntouched.keySet());
     }
 
     private boolean waitsInLine() {
@@ -142,7 +117,7 @@ record Caveats(Finding finding) {
 
     private boolean hasMeanBelow(ToDoubleFunction<CellRecord> bound) {
         return configurations()
-                .anyMatch(it -> it.mean(finding.scale())
+                .anyMatch(it -> it.mean(finding.metric())
                         < bound.applyAsDouble(it.cells().get(0)));
     }
 

@@ -48,6 +48,11 @@ record Curve(Form form, double slope) {
                 .findFirst();
     }
 
+    /** Whether other means follow the same form. */
+    boolean hasFormOf(List<Double> xs, List<Double> ys) {
+        return fit(form, xs.stream().map(form::apply).toList(), ys).filter(it -> it.slope * slope > 0).isPresent();
+    }
+
     private static Optional<Curve> fit(Form form, List<Double> xs, List<Double> ys) {
         double meanX = Estimate.mean(xs);
         double meanY = Estimate.mean(ys);
@@ -65,20 +70,20 @@ record Curve(Form form, double slope) {
                 : Optional.empty();
     }
 
-    /** What follows "rises" or "falls": {@code linearly from 6 to 52, by about 2.3 for each further node}. */
+    /** What follows "rises" or "falls": {@code linearly from 6 to 52 (by about 2.3 per node)}. */
     String words(Dimension axis, MetricChange effect) {
         String ends = Amounts.fromTo(effect);
-        String step = ", by about "
+        String step = " (by about "
                 + Amounts.of(effect.metric(), new BigDecimal(Math.abs(slope), new MathContext(2)).doubleValue());
         return switch (form) {
             case LINE ->
                 "linearly " + ends
                         + SettingWords.step(axis.name())
-                                .map(each -> step + " for each " + each)
+                                .map(each -> step + " per " + each + ")")
                                 .orElse("");
-            case SQUARE -> "quadratically, " + ends;
-            case LOGARITHM -> ends + step + " with each doubling";
-            case INVERSE -> "in inverse proportion, " + ends;
+            case SQUARE -> "quadratically " + ends;
+            case LOGARITHM -> ends + step + " with each doubling)";
+            case INVERSE -> "in inverse proportion " + ends;
         };
     }
 }

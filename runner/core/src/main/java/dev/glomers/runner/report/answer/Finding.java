@@ -1,82 +1,68 @@
 package dev.glomers.runner.report.answer;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.glomers.checkers.drawing.MarkStyle;
-import dev.glomers.checkers.text.Plural;
-import dev.glomers.checkers.text.UnitFormat;
-import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.report.analysis.CaseSummary;
 import dev.glomers.runner.report.analysis.Dimension;
-import dev.glomers.runner.report.effects.ChangeRule;
-import dev.glomers.runner.report.effects.MeanScale;
-import dev.glomers.runner.report.effects.MetricChange;
 import dev.glomers.runner.report.effects.Sample;
-import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * What one axis does to one metric in all settings of a case together. It has a sentence, a chart and a table.
- *
- * @param contests all settings, including those that are not compared
- * @param comparison empty if no two values have valid tests in the same setting
- */
-public record Finding(
-        CaseSummary summary,
-        List<Contest> contests,
-        MeanScale scale,
-        Optional<Comparison> comparison,
-        Statement statement) {
-    /** Means that differ by less than this share look equal in a table. */
-    private static final double ROUNDING = 0.001;
+/** What one axis does to one metric in the settings of a case. Its sentence, chart and table have the same figures. */
+public final class Finding {
+    /** The name of the mean over settings in tables and charts. */
+    public static final String MEAN = "mean";
+
+    private final CaseSummary summary;
+    private final List<Contest> contests;
+    private final Metric metric;
+    private final List<Contest> settings;
+    private final Statement statement;
+
+    private Finding(CaseSummary summary, List<Contest> contests, Metric metric, List<Contest> settings, Statement statement) {
+        this.summary = summary;
+        this.contests = contests;
+        this.metric = metric;
+        this.settings = settings;
+        this.statement = statement;
+    }
 
     static Finding of(CaseSummary summary, List<Contest> contests, Metric metric) {
-        List<Double> values = new CellGroup(summary.cells()).figures(metric);
-        MeanScale scale = MeanScale.of(metric, values);
         boolean isRanking = isRanking(summary) && !metric.countsViolations();
-        List<Integer> eligible = isRanking
-                ? competitors(summary)
-                : IntStream.range(0, summary.by().size()).boxed().toList();
-        Optional<Comparison> comparison =
-                Comparison.of(summary, contests, eligible, scale).filter(any -> summary.isComparable());
-        Statement statement;
-        if (values.size() > 1 && values.stream().distinct().count() == 1) {
-            String tests = values.size() == summary.cells().size() ? "tests" : "tests that measured it";
-            statement = Statement.plain("The %s is %s in all %s %s."
-                    .formatted(
-                            metric.quantity(),
-                            Amounts.of(metric, values.get(0)),
-                            UnitFormat.count(values.size()),
-                            tests));
-        } else if (metric.countsViolations() && values.stream().anyMatch(value -> value > 0)) {
-            statement = violations(metric, values);
-        } else if (comparison.isEmpty()) {
-            statement = figures(summary.by(), contests, eligible, scale);
-        } else {
-            statement = isRanking
-                            || comparison.get().values().size() > 2
-                                    && !hasEffect(
-                                            summary.by(),
-                                            comparison.get().values().get(0))
-                    ? new RankingSentences(comparison.get())
-                            .statement(eligible.size() < summary.by().size())
-                    : new EffectSentences(comparison.get()).statement();
-        }
-        return new Finding(summary, contests, scale, comparison, statement);
+        List<Integer> eligible = isRanking ? competitors(summary) : summary.by().indexes();
+        PlainSentences plain = new PlainSentences(summary, contests, metric);
+        Optional<Statement> fact = plain.fact();
+        boolean isRestricted = eligible.size() < summary.by().size();
+        return Comparison.of(summary, contests, eligible, metric)
+                .filter(any -> summary.isComparable() && fact.isEmpty())
+                .map(it -> new Finding(summary, contests, metric, it.settings(), compare(it, isRanking, isRestricted)))
+                .orElseGet(() -> new Finding(summary, contests, metric, contests, fact.orElseGet(() -> plain.range(eligible))));
     }
 
-    /** Whether the values of the axis compete, as designs and topologies do. */
+    private static Statement compare(Comparison comparison, boolean isRanking, boolean isRestricted) {
+        Dimension axis = comparison.axis();
+        if (axis.isNumeric()) {
+            return new TrendSentences(comparison).statement();
+        }
+        if (axis.isAbsenceOfFaults(comparison.first())) {
+            return new FaultSentences(comparison).statement();
+        }
+        if (isRanking || comparison.values().size() > 2) {
+            return RankingSentences.of(comparison, isRestricted);
+        }
+        Effect effect = comparison.effect(comparison.first(), comparison.last());
+        Statement statement = effect.statement("%s instead of %s"
+                .formatted(Amounts.capitalized(axis.where(comparison.last())), axis.words(comparison.first())));
+        return effect.shape() == Effect.Shape.GENERAL ? Dependence.of(comparison, effect).addTo(statement, "") : statement;
+    }
+
+    /** Whether the values of the axis compete, as designs and topologies do. Numbers and faults have effects instead. */
     private static boolean isRanking(CaseSummary summary) {
         Dimension by = summary.by();
-        return !hasEffect(by, 0) && (summary.comparesDesigns() || by.size() > 2);
-    }
-
-    /** Numbers have an effect, and so do faults if they can be compared with their absence. */
-    private static boolean hasEffect(Dimension axis, int firstValue) {
-        return axis.isNumeric() || axis.isAbsenceOfFaults(firstValue);
+        return !by.isNumeric() && !by.isAbsenceOfFaults(0) && (summary.comparesDesigns() || by.size() > 2);
     }
 
     /** A design with a failed test never competes. One that misses a limit does so only if all others miss one too. */
@@ -91,71 +77,34 @@ public record Finding(
                 .toList();
     }
 
-    /** A violation is a proof, and needs no statistics. */
-    private static Statement violations(Metric metric, List<Double> values) {
-        DoubleSummaryStatistics found =
-                values.stream().mapToDouble(it -> it).filter(it -> it > 0).summaryStatistics();
-        String amount = found.getMin() == found.getMax()
-                ? Amounts.of(metric, found.getMax())
-                : Amounts.range(metric, found.getMin(), found.getMax());
-        long others = values.size() - found.getCount();
-        return Statement.plain("The %s is %s in %s%s."
-                .formatted(
-                        metric.quantity(),
-                        amount,
-                        Plural.of(found.getCount(), "test"),
-                        others == 0 ? "" : ", and 0 in " + Plural.of(others, "other")));
-    }
-
-    /** Where nothing can be compared, the figures of the configurations that count. */
-    private static Statement figures(Dimension axis, List<Contest> contests, List<Integer> eligible, MeanScale scale) {
-        Metric metric = scale.metric();
-        List<Alternative> measured = contests.stream()
-                .flatMap(contest -> eligible.stream().map(contest.alternatives()::get))
-                .filter(tests -> tests.has(metric))
-                .toList();
-        DoubleSummaryStatistics means =
-                measured.stream().mapToDouble(tests -> tests.mean(scale)).summaryStatistics();
-        if (means.getCount() == 0) {
-            boolean isMeasured =
-                    contests.stream().flatMap(it -> it.alternatives().stream()).anyMatch(it -> it.has(metric));
-            return Statement.plain(
-                    isMeasured
-                            ? "Each design fails some tests, so none is best in the " + metric.quantity() + "."
-                            : "The " + metric.quantity()
-                                    + " was not measured in any configuration whose tests are valid.");
-        }
-        int first = measured.get(0).index();
-        String owner = axis.size() > 1 && measured.stream().allMatch(tests -> tests.index() == first)
-                ? " " + axis.where(first)
-                : "";
-        return Statement.plain(
-                means.getMin() == means.getMax()
-                        ? "The %s is %s%s.".formatted(metric.quantity(), Amounts.of(metric, means.getMin()), owner)
-                        : "The %s ranges from %s%s."
-                                .formatted(
-                                        metric.quantity(),
-                                        Amounts.range(metric, means.getMin(), means.getMax()),
-                                        owner));
-    }
-
-    /** The figures of all values, without a comparison. */
-    Statement range() {
-        return figures(
-                summary.by(),
-                contests,
-                IntStream.range(0, summary.by().size()).boxed().toList(),
-                scale);
-    }
-
+    /** The same figures with a sentence that compares nothing. */
     Finding saying(Statement other) {
-        return new Finding(summary, contests, scale, comparison, other);
+        return new Finding(summary, contests, metric, contests, other);
+    }
+
+    public CaseSummary summary() {
+        return summary;
+    }
+
+    /** All settings, including those that are not compared. */
+    public List<Contest> contests() {
+        return contests;
+    }
+
+    /** The settings that are compared, over which the means are taken. */
+    public List<Contest> settings() {
+        return settings;
     }
 
     public Metric metric() {
-        return scale.metric();
+        return metric;
     }
 
+    Statement statement() {
+        return statement;
+    }
+
+    /** The answer. It says so if it may be chance. */
     public String sentence() {
         return statement.sentence();
     }
@@ -165,25 +114,32 @@ public record Finding(
         return new Caveats(this).decisive();
     }
 
-    /** What follows the sentence: on what it depends, and the caveats. It may be empty. */
-    public String qualifications() {
-        return (statement.dependence() + " " + String.join(" ", caveats())).strip();
+    /** Further sentences: on other values, on exceptions, and on what the effect depends. It may be empty. */
+    public String details() {
+        return String.join(" ", statement.details());
     }
 
-    /** The confidence interval of the main figure, or why there is none; empty if nothing differs. */
+    /** The details and the caveats. */
+    public String qualifications() {
+        return (details() + " " + String.join(" ", caveats())).strip();
+    }
+
+    /** The confidence interval of the main figure; empty unless that is clear. */
     public String evidence() {
-        int settings = comparison.map(it -> it.settings().size()).orElse(1);
-        String scope = statement.where().isEmpty() && settings > 1
-                ? "averaged over " + settings + " settings"
-                : statement.where();
-        return statement
-                .effect()
-                .filter(effect -> effect.size() > ROUNDING)
-                .map(effect -> effect.interval().isEmpty()
-                        ? "An interval needs " + ChangeRule.FEWEST_REPEATS + " repeats, so chance is not ruled out."
-                        : Amounts.capitalized(
-                                (scope.isEmpty() ? "" : scope + ", ") + Amounts.withInterval(effect) + "."))
-                .orElse("");
+        return statement.stated().stream()
+                .limit(1)
+                .filter(Gap::isClear)
+                .map(gap -> Amounts.capitalized(subjectOf(gap) + Amounts.withInterval(gap.change()) + "."))
+                .collect(joining());
+    }
+
+    /** Says which gap is meant, if the finding names several. */
+    private String subjectOf(Gap gap) {
+        Dimension by = summary.by();
+        boolean isOneOfSeveral = by.isAbsenceOfFaults(gap.from()) && by.size() > 2;
+        String where = gap.settings().size() == 1 && settings.size() > 1 ? gap.settings().get(0).where() : "";
+        String subject = (where + " " + (isOneOfSeveral ? by.where(gap.to()) : "")).strip();
+        return subject.isEmpty() ? "" : subject + ", ";
     }
 
     /** How to read the figures, and the caveats that do not change the answer. */
@@ -191,52 +147,54 @@ public record Finding(
         return new Caveats(this).others();
     }
 
-    /** Whether the sentence names a difference that more repeats may decide. */
-    public boolean isOpen() {
-        return statement.effect().filter(MetricChange::isOpen).isPresent();
+    /** The winner in each setting, if that differs between settings. */
+    public Optional<AnswerTable> map() {
+        return statement.map();
     }
 
-    /** The axis whose values get a line each: the one on which the effect depends, or else one over which a mean says little. */
-    public Optional<Dimension> lines() {
-        return Stream.of(
-                        statement.axis(),
-                        comparison.flatMap(Comparison::mixedAxis),
-                        summary.designs().filter(axis -> !axis.equals(summary.by())))
+    /** Whether the sentence is about some settings, so that the mean over all would mislead. */
+    public boolean dependsOnSetting() {
+        return statement.stated().stream().anyMatch(gap -> gap.settings().size() < settings.size());
+    }
+
+    /** The axis whose values colour the settings in the chart: one on which the effect depends, or else the designs. */
+    public Optional<Dimension> colours() {
+        return Stream.of(statement.axis(), summary.designs().filter(axis -> !axis.equals(summary.by())))
                 .flatMap(Optional::stream)
-                .filter(axis -> axis.size() <= MarkStyle.MAX_ALTERNATIVES)
+                .filter(axis -> axis.size() < MarkStyle.MAX_ALTERNATIVES)
                 .findFirst();
     }
 
-    /** For each value of {@link #lines}, or once without them, the settings over which a line averages. */
+    /** The explorer shows the mean over all settings as one line. */
+    public Optional<Dimension> lines() {
+        return Optional.empty();
+    }
+
     public List<List<Contest>> settingsOfLines() {
-        List<Contest> compared = comparison.map(Comparison::settings).orElse(contests);
-        return lines().map(axis -> IntStream.range(0, axis.size())
-                        .mapToObj(value -> {
-                            Predicate<Contest> isOnLine = setting -> setting.indexOn(axis) == value;
-                            return (compared.stream().anyMatch(isOnLine) ? compared : contests)
-                                    .stream().filter(isOnLine).toList();
-                        })
-                        .toList())
-                .orElse(List.of(compared));
+        return List.of(settings);
     }
 
     /** The mean of a value of the axis. Empty unless each of these settings has one. */
-    public Optional<Double> mean(int value, List<Contest> settings) {
-        List<Sample> samples = settings.stream()
-                .map(it -> it.alternatives().get(value).sample(metric()))
-                .toList();
+    public Optional<Double> mean(int value, List<Contest> within) {
+        List<Sample> samples = within.stream().map(it -> it.at(value).sample(metric)).toList();
         return samples.isEmpty() || samples.stream().anyMatch(sample -> sample.size() == 0)
                 ? Optional.empty()
-                : Optional.of(scale.mean(samples));
+                : Optional.of(Sample.mean(samples));
     }
 
-    /** It has every configuration. */
+    /** It has every configuration, and the mean over settings. */
     public AnswerTable table() {
         return new FindingTables(this).ofSettings();
     }
 
-    /** The figures of the chart, for a screen that has no room for all settings. */
+    /** For Markdown: without repeated rows, and only the means if there are too many settings. */
+    public AnswerTable textTable() {
+        AnswerTable table = table().shortened();
+        return table.isLarge() ? briefTable() : table;
+    }
+
+    /** Only the means over settings, for a screen that has no room for more. */
     public AnswerTable briefTable() {
-        return new FindingTables(this).ofLines();
+        return new FindingTables(this).ofMeans();
     }
 }

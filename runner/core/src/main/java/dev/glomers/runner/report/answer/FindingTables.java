@@ -15,65 +15,52 @@ import java.util.stream.Stream;
 
 /** Arranges the figures of a finding as tables. */
 record FindingTables(Finding finding) {
+    /** So many settings fit side by side with their mean. Screens have more room for rows than for columns. */
+    private static final int FEW_SETTINGS = 3;
+
     AnswerTable ofSettings() {
         List<Contest> contests = finding.contests();
-        List<String> values = finding.summary().by().labels();
-        List<String> settings = contests.stream().map(Contest::label).toList();
-        // Screens have more room for rows than for columns.
-        boolean hasRowsOfValues = values.size() >= settings.size() || settings.size() <= AnswerTable.MAX_COLUMNS;
+        Dimension by = finding.summary().by();
+        boolean hasMean = finding.settings().size() > 1;
         List<AnswerTable.Row> rows = new ArrayList<>();
-        for (String name : hasRowsOfValues ? values : settings) {
-            int row = rows.size();
-            List<Alternative> own = hasRowsOfValues
-                    ? contests.stream().map(it -> it.alternatives().get(row)).toList()
-                    : contests.get(row).alternatives();
-            rows.add(new AnswerTable.Row(
-                    name, markOfRow(own), own.stream().map(this::entry).toList()));
+        if (contests.size() > Math.max(FEW_SETTINGS, by.size())) {
+            contests.forEach(setting -> rows.add(row(setting.label(), setting.alternatives(), Stream.empty())));
+            if (hasMean) {
+                rows.add(new AnswerTable.Row(nameOfMean(), StatusMark.GOOD, by.indexes().stream().map(this::mean).toList()));
+            }
+            return table(by.labels(), rows);
         }
-        AnswerTable table = table(hasRowsOfValues ? settings : values, rows);
-        return hasRowsOfValues ? withMeans(table) : table;
+        for (int value : by.indexes()) {
+            List<Alternative> own = contests.stream().map(it -> it.at(value)).toList();
+            rows.add(row(by.labels().get(value), own, hasMean ? Stream.of(mean(value)) : Stream.empty()));
+        }
+        Stream<String> last = hasMean ? Stream.of(nameOfMean()) : Stream.empty();
+        return table(Stream.concat(contests.stream().map(Contest::label), last).toList(), rows);
     }
 
-    /** Adds the means that the sentence and the chart have, if they differ from the settings and there is room. */
-    private AnswerTable withMeans(AnswerTable settings) {
-        AnswerTable means = ofLines();
-        int count = settings.subheadings().size();
-        if (finding.statement().effect().isEmpty()
-                || means.subheadings().size() >= count
-                || count + means.subheadings().size() > AnswerTable.MAX_COLUMNS) {
-            return settings;
-        }
-        Stream<String> names =
-                means.subheadings().stream().map(line -> finding.lines().isEmpty() ? line : line + ", mean");
-        List<AnswerTable.Row> rows = new ArrayList<>();
-        for (AnswerTable.Row row : settings.rows()) {
-            Stream<AnswerTable.Entry> added = means.rows().get(rows.size()).entries().stream();
-            rows.add(new AnswerTable.Row(
-                    row.name(),
-                    row.mark(),
-                    Stream.concat(row.entries().stream(), added).toList()));
-        }
-        return table(Stream.concat(settings.subheadings().stream(), names).toList(), rows);
-    }
-
-    AnswerTable ofLines() {
-        List<AnswerTable.Row> rows = new ArrayList<>();
-        List<List<Contest>> lines = finding.settingsOfLines();
+    AnswerTable ofMeans() {
         CaseSummary summary = finding.summary();
-        for (Alternative value :
-                Contest.of(summary.cells(), summary.by(), List.of()).alternatives()) {
-            List<AnswerTable.Entry> entries = lines.stream()
-                    .map(settings -> finding.mean(value.index(), settings)
-                            .map(mean -> new AnswerTable.Entry(figure(mean, List.of()), StatusMark.GOOD, "", mean))
-                            .orElse(AnswerTable.Entry.of(Numbers.NOTHING, StatusMark.GOOD)))
-                    .toList();
-            rows.add(new AnswerTable.Row(value.name(), StatusMark.ofAll(value.cells()), entries));
-        }
         return table(
-                finding.lines()
-                        .map(Dimension::labels)
-                        .orElse(List.of(finding.scale().isLogarithmic() ? "geometric mean" : "mean")),
-                rows);
+                List.of(finding.settings().size() > 1 ? nameOfMean() : finding.settings().get(0).label()),
+                Contest.of(summary.cells(), summary.by(), List.of()).alternatives().stream()
+                        .map(value -> new AnswerTable.Row(value.name(), StatusMark.ofAll(value.cells()), List.of(mean(value.index()))))
+                        .toList());
+    }
+
+    private String nameOfMean() {
+        int compared = finding.settings().size();
+        return Finding.MEAN + (compared < finding.contests().size() ? " of " + compared + " settings" : "");
+    }
+
+    private AnswerTable.Row row(String name, List<Alternative> configurations, Stream<AnswerTable.Entry> last) {
+        return new AnswerTable.Row(
+                name, markOfRow(configurations), Stream.concat(configurations.stream().map(this::entry), last).toList());
+    }
+
+    private AnswerTable.Entry mean(int value) {
+        return finding.mean(value, finding.settings())
+                .map(mean -> new AnswerTable.Entry(figure(mean, List.of()), StatusMark.GOOD, "", mean))
+                .orElse(AnswerTable.Entry.of(Numbers.NOTHING, StatusMark.GOOD));
     }
 
     private AnswerTable table(List<String> columns, List<AnswerTable.Row> rows) {
@@ -102,7 +89,7 @@ record FindingTables(Finding finding) {
         Metric metric = finding.metric();
         StatusMark mark = tests.mark(metric);
         if (tests.has(metric)) {
-            double mean = tests.mean(finding.scale());
+            double mean = tests.mean(metric);
             return new AnswerTable.Entry(figure(mean, Numbers.limits(tests.cells(), metric)), mark, "", mean);
         }
         // What failed tests have measured is shown, but not compared.
@@ -116,7 +103,7 @@ record FindingTables(Finding finding) {
                 value,
                 mark,
                 failures,
-                0,
+                Double.NaN,
                 tests.cells().stream().filter(CellRecord::showsBrokenNodes).findFirst());
     }
 

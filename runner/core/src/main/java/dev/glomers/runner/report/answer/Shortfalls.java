@@ -3,7 +3,6 @@ package dev.glomers.runner.report.answer;
 import static java.util.Comparator.comparing;
 
 import dev.glomers.bench.support.Enumeration;
-import dev.glomers.checkers.text.Plural;
 import dev.glomers.checkers.text.UnitFormat;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
@@ -56,13 +55,6 @@ final class Shortfalls {
         String predicate(boolean isPlural) {
             return verb + (isPlural ? "" : verb.endsWith("s") ? "es" : "s") + object;
         }
-
-        /** Whether a test shows that it is free of this. */
-        boolean spares(CellRecord test) {
-            return Variant.isMeasured(test)
-                    && (!isLimit
-                            || test.expectations().stream().anyMatch(it -> it.met() && object.endsWith(limit(it))));
-        }
     }
 
     /**
@@ -70,29 +62,20 @@ final class Shortfalls {
      * @param where the conditions of the tests that are counted; may be empty
      */
     private record Shortfall(Wrong wrong, String upTo, String where, int count, int total) {
-        /** {@code With partitions, naive loses values in all 3 tests.} */
+        /** {@code Under partition, naive loses values in all 3 tests.} */
         String sentence(List<String> designs) {
             String names = Enumeration.some(designs, MAX_NAMED);
             String tests = total == 1
-                    ? "the one test"
-                    : count == total
-                            ? "all " + Plural.of(total, "test")
-                            : UnitFormat.count(count) + " of " + Plural.of(total, "test");
+                    ? "the only test"
+                    : (count == total ? Amounts.all(total) : UnitFormat.count(count) + " of " + UnitFormat.count(total)) + " tests";
             String predicate = wrong.predicate(names.isEmpty() ? count > 1 : designs.size() > 1);
-            if (wrong.isLimit() && !upTo.isEmpty()) {
-                predicate = predicate.replace(wrong.object(), " it");
-            }
             String clause = names.isEmpty()
                     ? tests + " " + predicate
                     : names + (designs.size() > 1 ? " each " : " ") + predicate + " in " + tests;
             String sentence = where.isEmpty()
                     ? names.isEmpty() ? Amounts.capitalized(clause) : clause
-                    : "With " + where + ", " + clause;
-            String threshold =
-                    wrong.isLimit() ? Amounts.capitalized(wrong.object().strip()) + " holds" : "All tests are valid";
-            return (upTo.isEmpty()
-                            ? ""
-                            : threshold + (names.isEmpty() ? "" : " for " + names) + " up to " + upTo + ". ")
+                    : Amounts.capitalized(where) + ", " + clause;
+            return (upTo.isEmpty() ? "" : "All tests" + (names.isEmpty() ? "" : " of " + names) + " are valid up to " + upTo + ". ")
                     + sentence
                     + (wrong.isExpected() ? ", as expected." : ".");
         }
@@ -100,15 +83,18 @@ final class Shortfalls {
 
     private Shortfalls() {}
 
-    /** The shortfalls of a case, and then the designs that have none. */
-    static List<String> of(CaseSummary summary) {
+    /**
+     * The shortfalls of a case, and then the designs that have none.
+     *
+     * @param hasLimits whether missed limits are told too
+     */
+    static List<String> of(CaseSummary summary, boolean hasLimits) {
         List<String> sentences =
-                sentences(summary.cells(), Optional.of(summary.by()).filter(Dimension::isNumeric));
+                sentences(summary.cells(), Optional.of(summary.by()).filter(Dimension::isNumeric), hasLimits);
         Optional<Dimension> designs = summary.designs().filter(axis -> !axis.equals(summary.by()) || !axis.isNumeric());
         List<Alternative> spared = designs.stream()
                 .flatMap(axis -> Contest.of(summary.cells(), axis, List.of()).alternatives().stream())
-                .filter(design ->
-                        !design.fallsShort() && design.cells().stream().anyMatch(Variant::isMeasured))
+                .filter(Alternative::meetsLimits)
                 .toList();
         if (!sentences.isEmpty() && !spared.isEmpty()) {
             long undecided = spared.stream()
@@ -124,13 +110,14 @@ final class Shortfalls {
     }
 
     /** Designs that fare alike share a sentence. Along a numeric axis, a sentence says up to where all is well. */
-    private static List<String> sentences(List<CellRecord> cells, Optional<Dimension> numbers) {
+    private static List<String> sentences(List<CellRecord> cells, Optional<Dimension> numbers, boolean hasLimits) {
         List<String> designAxes = new ArrayList<>(Axes.ofDesigns(cells));
         numbers.ifPresent(axis -> designAxes.removeAll(axis.parameters()));
         Map<Shortfall, List<String>> names = new LinkedHashMap<>();
         CellGroup.by(Axes.sorted(cells, designAxes), cell -> Axes.label(cell, designAxes))
                 .forEach((name, tests) -> tests.stream()
                         .flatMap(test -> Wrong.of(test).stream())
+                        .filter(wrong -> hasLimits || !wrong.isLimit())
                         .distinct()
                         .forEach(wrong -> names.computeIfAbsent(
                                         shortfall(wrong, tests, numbers), any -> new ArrayList<>())
@@ -143,7 +130,7 @@ final class Shortfalls {
                 .limit(MAX_SENTENCES)
                 .forEach(it -> sentences.add(it.getKey().sentence(it.getValue())));
         if (names.size() > MAX_SENTENCES) {
-            sentences.add("Other tests fail or miss limits, too.");
+            sentences.add("Further tests fail or miss a limit.");
         }
         return sentences;
     }
@@ -153,19 +140,19 @@ final class Shortfalls {
         affected.removeIf(test -> !Wrong.of(test).contains(wrong));
         List<CellRecord> counted = new ArrayList<>(ofDesign);
         counted.removeIf(test -> !test.wasJudged());
-        List<String> conditions = new ArrayList<>();
+        List<SettingWords.Place> conditions = new ArrayList<>();
         String upTo = "";
-        if (numbers.isPresent()) {
+        if (numbers.isPresent() && !wrong.isLimit()) {
             Dimension axis = numbers.get();
             int first = affected.stream().mapToInt(axis::indexOf).min().orElseThrow();
             List<CellRecord> below =
                     ofDesign.stream().filter(test -> axis.indexOf(test) < first).toList();
             boolean lasts =
-                    counted.stream().anyMatch(test -> axis.indexOf(test) == axis.size() - 1 && !wrong.spares(test));
-            if (lasts && !below.isEmpty() && below.stream().allMatch(wrong::spares)) {
+                    counted.stream().anyMatch(test -> axis.indexOf(test) == axis.size() - 1 && !Variant.isMeasured(test));
+            if (lasts && !below.isEmpty() && below.stream().allMatch(Variant::isMeasured)) {
                 upTo = axis.words(below.stream().mapToInt(axis::indexOf).max().orElseThrow());
                 Stream.of(affected, counted).forEach(tests -> tests.removeIf(test -> axis.indexOf(test) != first));
-                conditions.add(axis.words(first));
+                conditions.add(axis.place(List.of(first)));
             }
         }
         for (String axis : Axes.of(ofDesign)) {
@@ -174,16 +161,13 @@ final class Shortfalls {
             if (conditions.size() < MAX_CONDITIONS
                     && (values.size() <= MAX_NAMED || isOfFaults)
                     && counted.removeIf(test -> !values.contains(Axes.value(test, axis)))) {
-                conditions.add(
-                        values.size() <= MAX_NAMED
-                                ? SettingWords.atAnyOf(axis, values)
-                                : values.size() + " of the faults");
+                conditions.add(SettingWords.place(axis, values));
             }
         }
         return new Shortfall(
                 wrong,
                 upTo,
-                String.join(" and ", conditions),
+                SettingWords.together(conditions),
                 affected.size(),
                 Math.max(affected.size(), counted.size()));
     }

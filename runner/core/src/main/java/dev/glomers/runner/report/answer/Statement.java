@@ -1,37 +1,67 @@
 package dev.glomers.runner.report.answer;
 
 import dev.glomers.runner.report.analysis.Dimension;
-import dev.glomers.runner.report.effects.MetricChange;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
- * What a finding says.
+ * What a finding says, and the gaps on which that rests.
  *
- * @param dependence a second sentence, if the effect differs much along another axis; otherwise empty
- * @param axis that other axis
- * @param effect the one that has the sentence's main figure; empty if the sentence compares nothing
- * @param where the settings of that effect, such as {@code with 5 nodes}; empty if it is the mean of all
+ * @param sentence it ends with a reservation unless all stated gaps are clear
+ * @param details further sentences
+ * @param stated the gaps that the sentence claims, the main one first
+ * @param undecided the gaps whose further repeats could change what is said
+ * @param map the winner in each setting, if that differs
+ * @param axis another axis on which the effect depends
  */
-public record Statement(
-        String sentence, String dependence, Optional<Dimension> axis, Optional<MetricChange> effect, String where) {
+record Statement(
+        String sentence,
+        List<String> details,
+        List<Gap> stated,
+        List<Gap> undecided,
+        Optional<AnswerTable> map,
+        Optional<Dimension> axis) {
     static Statement plain(String sentence) {
-        return new Statement(sentence, "", Optional.empty(), Optional.empty(), "");
+        return of(sentence, List.of());
     }
 
-    /** @param clause the sentence without its end, which says so if an interval leaves the effect open */
-    static Statement of(String clause, MetricChange effect) {
-        String end = effect.isOpen() && effect.interval().isPresent() ? ", but that may be chance." : ".";
-        return new Statement(clause + end, "", Optional.empty(), Optional.of(effect), "");
+    static Statement of(String sentence, List<Gap> stated) {
+        return new Statement(sentence + reservation(stated), List.of(), stated, List.of(), Optional.empty(), Optional.empty())
+                .doubting(stated.stream().filter(gap -> !gap.isClear()).toList());
     }
 
-    /** For an effect that only some settings have, so that their mean would mislead. */
-    static Statement of(String sentence, Comparison.Interaction interaction) {
-        Comparison.Extreme strong = interaction.strongest();
-        return new Statement(
-                sentence, "", Optional.of(interaction.axis()), Optional.of(strong.effect()), strong.where());
+    /** A sentence to append to a claim of these gaps; empty if all are clear. */
+    static String reservation(List<Gap> stated) {
+        OptionalInt repeats = stated.stream()
+                .filter(gap -> !gap.isClear())
+                .mapToInt(gap -> gap.change().repeats())
+                .min();
+        return repeats.isEmpty() ? "" : " With only " + Amounts.repeats(repeats.getAsInt()) + ", this may be chance.";
     }
 
-    Statement dependingOn(Dimension other, String second) {
-        return new Statement(sentence, second, Optional.of(other), effect, where);
+    Statement adding(String detail) {
+        List<String> more = Stream.concat(details.stream(), Stream.of(detail)).toList();
+        return new Statement(sentence, more, stated, undecided, map, axis);
+    }
+
+    /** Asks for more repeats of those gaps that are undecided. */
+    Statement needing(List<Gap> gaps) {
+        return doubting(gaps.stream().filter(gap -> !gap.isDecided()).toList());
+    }
+
+    /** Asks for more repeats of all these gaps. */
+    Statement doubting(List<Gap> gaps) {
+        List<Gap> more = Stream.concat(undecided.stream(), gaps.stream()).toList();
+        return new Statement(sentence, details, stated, more, map, axis);
+    }
+
+    Statement with(Optional<AnswerTable> winners) {
+        return new Statement(sentence, details, stated, undecided, winners, axis);
+    }
+
+    Statement colouredBy(Dimension other) {
+        return new Statement(sentence, details, stated, undecided, map, axis.or(() -> Optional.of(other)));
     }
 }

@@ -28,9 +28,9 @@ public record NextStep(String command, List<String> alternatives) {
         return of(TestHints.command(name, path, List.of()));
     }
 
-    /** The step for the first cell that can be shrunk, or else for the first failed cell that has left a store. */
-    public static Optional<NextStep> afterRun(Run run) {
-        return run.cells().stream()
+    /** The step for the first of these cells that can be shrunk, or else for the first failed cell that has left a store. */
+    public static Optional<NextStep> afterRun(Run run, List<CellRecord> cells) {
+        return cells.stream()
                 .filter(NextStep::isWorthShrinking)
                 .flatMap(cell -> RerunCommands.shrink(cell, run.manifest(), run.directory()).stream()
                         // On Maelstrom, the command is a hunt, which mainly varies the faults.
@@ -38,7 +38,7 @@ public record NextStep(String command, List<String> alternatives) {
                                 || RecordedTest.of(cell).options().containsKey(TestOption.NEMESIS)))
                 .map(NextStep::of)
                 .findFirst()
-                .or(() -> run.cells().stream()
+                .or(() -> cells.stream()
                         .filter(cell -> !FailureHints.of(cell, run.directory()).isEmpty())
                         .map(cell -> of("logs", Archive.cellFolder(run.directory(), cell.id())))
                         .findFirst());

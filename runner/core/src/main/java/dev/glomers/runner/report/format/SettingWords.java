@@ -3,7 +3,6 @@ package dev.glomers.runner.report.format;
 import static java.util.Comparator.comparingDouble;
 import static java.util.stream.Collectors.joining;
 
-import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.support.Enumeration;
 import dev.glomers.runner.archive.CellGroup;
@@ -18,26 +17,28 @@ public final class SettingWords {
 
     private SettingWords() {}
 
-    /** What can follow "with": {@code 5 nodes}, {@code no faults}, {@code strategy star}. */
-    public static String at(String parameter, String value) {
-        if (parameter.equals(TestOption.NEMESIS.label())) {
-            return value.equals(Axes.NONE) ? "no faults" : faults(value);
+    /** Some values of one parameter in a sentence: {@code with} {@code 5 or 25 nodes}. */
+    public record Place(String preposition, String words) {}
+
+    /** Faults have the names that tables and experiments give them. */
+    public static Place place(String parameter, List<String> values) {
+        if (parameter.equals(Axes.NEMESIS)) {
+            return values.equals(List.of(Axes.NONE))
+                    ? new Place("without", "faults")
+                    : new Place("under", anyOf(values.stream().map(value -> label(parameter, value)).toList()));
         }
-        return Axes.isNumber(value) ? withUnit(parameter, value) : named(parameter, value);
+        List<String> sorted = Axes.areNumbers(values)
+                ? values.stream().sorted(comparingDouble(Axes::number)).toList()
+                : values;
+        return new Place("with", SafeText.visible(withUnit(parameter, anyOf(sorted))));
     }
 
-    /** The same for several values: {@code 5, 15 or 25 nodes}, {@code kills or pauses}. */
-    public static String atAnyOf(String parameter, List<String> values) {
-        return SafeText.visible(
-                Axes.areNumbers(values)
-                        ? withUnit(
-                                parameter,
-                                anyOf(values.stream()
-                                        .sorted(comparingDouble(Axes::number))
-                                        .toList()))
-                        : anyOf(values.stream()
-                                .map(value -> at(parameter, value))
-                                .toList()));
+    /** {@code for star with 5 nodes and 10 ms of latency under slow}. */
+    public static String together(List<Place> places) {
+        return CellGroup.by(places, Place::preposition).entrySet().stream()
+                .map(alike -> alike.getKey() + " "
+                        + Enumeration.and(alike.getValue().stream().map(Place::words).toList()))
+                .collect(joining(" "));
     }
 
     private static String anyOf(List<String> items) {
@@ -69,7 +70,7 @@ public final class SettingWords {
     private static String named(String parameter, String values) {
         return parameter.startsWith(VARIABLE)
                 ? parameter.substring(VARIABLE.length()) + "=" + values
-                : parameter + " " + values;
+                : parameter + " " + values + timeUnit(parameter);
     }
 
     /** A parameter in a sentence: {@code the node count}, {@code flush-interval}. */
@@ -79,7 +80,7 @@ public final class SettingWords {
                     case NODE_COUNT -> "the node count";
                     case LATENCY -> "the network's latency";
                     case NEMESIS -> "the fault";
-                    case NEMESIS_INTERVAL -> "the interval of faults";
+                    case NEMESIS_INTERVAL -> "the interval between faults";
                     case RATE -> "the request rate";
                     default -> parameter;
                 })
@@ -89,21 +90,25 @@ public final class SettingWords {
 
     /** What follows the {@link #noun} and "from": {@code 10 to 100 ms}. */
     public static String range(String parameter, String from, String to) {
-        String unit = TestOption.of(parameter)
+        return SafeText.visible(from + " to " + to + timeUnit(parameter));
+    }
+
+    /** The unit of an option whose values are times, after a blank. */
+    private static String timeUnit(String parameter) {
+        return TestOption.of(parameter)
                 .map(option -> switch (option) {
                     case LATENCY -> " ms";
                     case NEMESIS_INTERVAL, TIME_LIMIT -> " s";
                     default -> "";
                 })
                 .orElse("");
-        return SafeText.visible(from + " to " + to + unit);
     }
 
-    /** What can follow "for each", if one more of the parameter is a natural step. */
+    /** What can follow "per", if one more of the parameter is a natural step. */
     public static Optional<String> step(String parameter) {
         return TestOption.of(parameter).flatMap(option -> switch (option) {
-            case NODE_COUNT -> Optional.of("further node");
-            case LATENCY -> Optional.of("further ms");
+            case NODE_COUNT -> Optional.of("node");
+            case LATENCY -> Optional.of("ms of latency");
             default -> Optional.empty();
         });
     }
@@ -117,18 +122,7 @@ public final class SettingWords {
     /** The name of an axis with the values of a parameter. */
     public static String axis(String parameter) {
         String unit = unit(parameter, false);
-        return unit.isEmpty() ? parameter : unit;
-    }
-
-    /** {@code kills and pauses} for the nemesis {@code kill,pause}. */
-    private static String faults(String nemesis) {
-        List<String> labels = TestOption.names(nemesis);
-        if (labels.isEmpty()
-                || !labels.stream().allMatch(label -> Fault.of(label).isPresent())) {
-            return "the faults of the nemesis " + nemesis;
-        }
-        return Enumeration.and(
-                labels.stream().map(label -> Fault.named(label).noun() + "s").toList());
+        return unit.isEmpty() ? parameter + (timeUnit(parameter).isEmpty() ? "" : " in" + timeUnit(parameter)) : unit;
     }
 
     /** What follows a value of the most common conditions. The others are called by their names. */

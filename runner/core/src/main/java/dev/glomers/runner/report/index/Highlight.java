@@ -11,8 +11,12 @@ import dev.glomers.runner.report.answer.Finding;
 import java.util.List;
 import java.util.Optional;
 
-/** The answer of an experiment on the index: the failures and the finding with which the report of one of its runs begins. */
-public record Highlight(ListedRun run, Answer answer) {
+/**
+ * The answer of an experiment on the index: the failures and the finding with which the report of one of its runs begins.
+ *
+ * @param choices the other cases in which limits leave a choice
+ */
+public record Highlight(ListedRun run, Answer answer, List<Answer> choices) {
     public Optional<Finding> finding() {
         return answer.findings().stream().findFirst();
     }
@@ -39,10 +43,11 @@ public record Highlight(ListedRun run, Answer answer) {
     private static Optional<Highlight> of(ListedRun run) {
         // Only the files of the tests have their limits, on which the sentences depend.
         return IfReadable.get(() -> Archive.read(run.directory()))
-                .flatMap(tests -> Answer.of(Variation.of(tests)).stream()
-                        .filter(answer -> !answer.failures().isEmpty()
-                                || !answer.findings().isEmpty())
-                        .map(answer -> new Highlight(run, answer))
-                        .findFirst());
+                .map(tests -> Answer.of(Variation.of(tests)))
+                .filter(answers -> !answers.isEmpty())
+                .map(answers -> new Highlight(
+                        run,
+                        answers.get(0),
+                        answers.stream().skip(1).filter(it -> it.choice().isPresent()).toList()));
     }
 }

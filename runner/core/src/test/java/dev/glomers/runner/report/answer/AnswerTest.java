@@ -67,18 +67,38 @@ final class AnswerTest {
     }
 
     private List<String> rows() {
-        return finding().table().rows().stream()
+        return rows(finding().table());
+    }
+
+    private Choice choice() {
+        return answers().get(0).choice().orElseThrow();
+    }
+
+    /** The labels of the configurations that need more repeats. */
+    private List<String> undecided() {
+        Answer answer = answers().get(0);
+        return answer.undecided()
+                .map(it -> answer.summary().axes().stream().map(axis -> axis.label(it.cells().get(0))).collect(joining(", ")))
+                .sorted()
+                .toList();
+    }
+
+    private static List<String> rows(AnswerTable table) {
+        return table.rows().stream()
                 .map(row -> row.entries().stream()
                         .map(entry -> (entry.text() + " " + entry.remark()).strip())
                         .collect(joining(" | ", row.text() + ": ", "")))
                 .toList();
     }
 
-    /** The failures, and the first finding with its second sentence. */
+    /** The failures, the choice, and the first finding with its second sentence. */
     private List<String> sentences() {
-        return Stream.concat(
-                        answers().get(0).failures().stream(),
+        Answer answer = answers().get(0);
+        return Stream.of(
+                        answer.failures().stream(),
+                        answer.choice().stream().flatMap(it -> Stream.of(it.sentence(), it.details())),
                         Stream.of(finding().sentence(), finding().qualifications()))
+                .flatMap(part -> part)
                 .filter(sentence -> !sentence.isEmpty())
                 .toList();
     }
@@ -114,14 +134,15 @@ final class AnswerTest {
         addSteady("tree", "node-count=20", 16);
         addSteady("star", "node-count=20", 48);
 
-        assertEquals(List.of("tree: 4 | 16", "star: 2 | 48"), rows());
+        assertEquals(List.of("tree: 4 | 16 | 10", "star: 2 | 48 | 25"), rows());
         assertSentences(
-                "In the number of messages per operation, tree beats star with 20 nodes, but loses to it with 5 nodes.");
-        assertEquals("node-count", finding().lines().orElseThrow().name());
+                "The winner changes with the node count: star has the fewest messages per operation with 5 nodes"
+ + " (2 against 4 for tree), and tree with 20 nodes (16 against 48).");
+        assertEquals("node-count", finding().colours().orElseThrow().name());
     }
 
     @Test
-    void aMeanOverProgramsIsGivenOnlyAsAFactorAndTheAxisThatMattersIsNamed() {
+    void aMeanOverProgramsSaysSoAndTheAxisThatMattersIsNamed() {
         addSteady("tree", "node-count=5", 4);
         addSteady("star", "node-count=5", 2);
         addSteady("tree", "node-count=20", 16);
@@ -129,8 +150,9 @@ final class AnswerTest {
         choose("node-count", Metric.MSGS_PER_OP);
 
         assertSentences(
-                "As the node count goes from 5 to 20, the number of messages per operation rises 8 times on average.",
-                "That depends on the design: it rises 16 times for star, and rises 4 times for tree.");
+                "As the node count goes from 5 to 20, the number of messages per operation rises from 3 to 24"
+ + " (8 times as many), on average over 2 settings.",
+                "The factor depends on the design. It is 16 for star (from 2 to 32), and 4 for tree (from 4 to 16).");
     }
 
     @Test
@@ -140,8 +162,8 @@ final class AnswerTest {
         addSteady("gossip", "partition-shape=bridge", 20);
 
         assertSentences(
-                "In the number of messages per operation, relay beats gossip with partition-shape bridge (2 against 20),"
-                        + " but not clearly with partition-shape halves.");
+                "relay has fewer messages per operation than gossip with partition-shape bridge (2 against 20)."
+                        + " The two are about the same with partition-shape halves.");
     }
 
     @Test
@@ -152,7 +174,7 @@ final class AnswerTest {
         choose("topology", Metric.MSGS_PER_OP);
 
         assertSentences(
-                "tree4 topology has the fewest messages per operation: 10, against 30 for the next best (grid topology).");
+                "tree4 topology has the fewest messages per operation: 10, against 30 for the runner-up, grid topology (3 times as many).");
     }
 
     @Test
@@ -166,9 +188,9 @@ final class AnswerTest {
 
         assertEquals("kill: ✗ 2 1/3 not valid | 2", rows().get(1));
         assertEquals(
-                List.of("With kills, naive fails in 1 of 3 tests.", "retry passes all its tests."),
+                List.of("Under kill, naive fails in 1 of 3 tests.", "retry passes all its tests."),
                 answers().get(0).failures());
-        assertSays("This covers 1 of 2 settings.");
+        assertSays("This covers 1 of the 2 settings.");
     }
 
     @Test
@@ -192,21 +214,21 @@ final class AnswerTest {
 
         lastRepeats().forEach(cell -> cell.with(Metric.SERVED_FRACTION, 0.43));
         assertEquals(
-                List.of("This leaves out the unserved requests, up to 57 % of all."),
+                List.of("Up to 57 % of the requests were not served, and have no latency."),
                 finding().caveats());
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            node-count=5 10 25 50  | 5.8 17 52 109 | rises linearly from 5.8 to 109, by about 2.3 for each further node.
-            node-count=3 5 9 17    | 6 20 72 272   | rises quadratically, from 6 to 272.
-            node-count=2 4 8 64    | 10 20 30 60   | rises from 10 to 60, by about 10 with each doubling.
-            flush=50ms 100ms 400ms | 8 4 1         | falls in inverse proportion, from 8 to 1.
+            node-count=5 10 25 50  | 5.8 17 52 109 | rises linearly from 5.8 to 109 (by about 2.3 per node).
+            node-count=3 5 9 17    | 6 20 72 272   | rises quadratically from 6 to 272.
+            node-count=2 4 8 64    | 10 20 30 60   | rises from 10 to 60 (by about 10 with each doubling).
+            flush=50ms 100ms 400ms | 8 4 1         | falls in inverse proportion from 8 to 1.
             rate=10 20 40          | 3 5 9         | rises linearly from 3 to 9.
-            node-count=1 3 9       | 7 8.5 22      | As the node count goes from 1 to 9, the number of messages per operation rises 3.1 times, from 7 to 22.
-            node-count=2 4 8       | 40 40 10      | falls by 75 %, from 40 to 10.
-            node-count=1 2 3       | 10 90 10      | rises from 10 with 1 node to 90 with 2 nodes, and then falls to 10 with 3 nodes.
-            node-count=5 25        | 10 10.2       | stays about the same, at 10.
+            node-count=1 3 9       | 7 8.5 22      | rises from 7 to 22 (3.1 times as many).
+            node-count=2 4 8       | 40 40 10      | falls from 40 to 10 (75 % fewer).
+            node-count=1 2 3       | 10 90 10      | peaks at 90 with 2 nodes, against 10 with 1 node and 10 with 3 nodes.
+            node-count=5 25        | 10 10.2       | stays about the same (10 to 10.2).
             """)
     void aNumericAxisGetsTheFormThatFitsOrElseItsEnds(String axis, String means, String expected) {
         String name = axis.split("=", 2)[0];
@@ -220,15 +242,15 @@ final class AnswerTest {
     }
 
     @Test
-    void noiseNamesNoWorstFaultButGetsAnInterval() {
+    void noiseNamesNoWorstFaultButTheWidestGap() {
         add("raft", "nemesis=none", 10, 11, 12);
         add("raft", "nemesis=kill", 14, 10, 13);
         add("raft", "nemesis=pause", 11, 16, 12);
         choose("nemesis", Metric.MSGS_PER_OP);
 
-        assertSays("Under pauses, the number of messages per operation appears to rise by 17 %, from 11 to 12.8,"
-                + " compared with 12.2 under kills, but that may be chance.");
-        assertSays("The difference is +17 % (95 % interval: −");
+        assertSentences("Under kill and pause, the number of messages per operation shows no clear change."
+                + " The widest gap is 11 against 13 under pause.");
+        assertEquals(List.of("kill", "no faults", "pause"), undecided());
     }
 
     @Test
@@ -238,9 +260,9 @@ final class AnswerTest {
         add("raft", "nemesis=pause", 10.2);
         choose("nemesis", Metric.MSGS_PER_OP);
 
-        assertSentences("Under kills, the number of messages per operation appears to rise 34 times, from 10 to 340.");
-        assertSays("chance is not ruled out");
-        assertTrue(finding().isOpen());
+        assertSentences("Under kill, the number of messages per operation rises from 10 to 340 (34 times as many)."
+ + " With only one repeat, this may be chance.", "The repeats show no clear change under pause.");
+        assertEquals(List.of("kill", "no faults", "pause"), undecided());
     }
 
     @Test
@@ -252,11 +274,8 @@ final class AnswerTest {
         choose("latency", Metric.STABLE_MAX);
 
         assertEquals(
-                List.of(
-                        "The limit stable-latency.max < 600 ms holds for line up to 50 ms of latency."
-                                + " With 100 ms of latency, line misses it in all 3 tests.",
-                        "star passes all its tests."),
-                answers().get(0).failures());
+                "The limit stable-latency.max < 600 ms holds throughout for star, and up to 50 ms of latency for line.",
+                choice().sentence());
     }
 
     @Test
@@ -265,8 +284,8 @@ final class AnswerTest {
         choose("node-count", Metric.STABLE_MAX);
 
         assertEquals(
-                List.of("With 2 nodes, all 3 tests miss the limit stable-latency.max < 600 ms."),
-                answers().get(0).failures());
+                List.of("The limit stable-latency.max < 600 ms holds only with 1 or 3 nodes.", "With 2 nodes, tests miss it."),
+                sentences().subList(0, 2));
     }
 
     @Test
@@ -276,7 +295,8 @@ final class AnswerTest {
 
         assertSentences(
                 "All tests are valid up to 30 ms of latency. With 90 ms of latency, 1 of 3 tests fails.",
-                "As the network's latency goes from 10 to 30 ms, the number of messages per operation rises 3 times, from 10 to 30.");
+                "As the network's latency goes from 10 to 30 ms, the number of messages per operation rises"
+ + " from 10 to 30 (3 times as many).");
         assertEquals("✗ 90 ms of latency: ✗ 90 1/3 not valid", rows().get(2));
     }
 
@@ -288,7 +308,8 @@ final class AnswerTest {
         addSteady("star", "nemesis=loss", 2);
 
         assertSentences(
-                "Under kills, the number of messages per operation rises 3 times, from 2 to 6, compared with 3 under pauses.");
+                "The number of messages per operation rises from 2 without faults to 6 under kill (3 times as many) and 3 under pause.",
+"There is hardly any change under loss.");
     }
 
     @Test
@@ -299,7 +320,7 @@ final class AnswerTest {
         }
         choose("nemesis", Metric.MSGS_PER_OP);
 
-        assertSentences("Under kills, the number of messages per operation rises 3 times, from 1 to 3.");
+        assertSentences("Under kill, the number of messages per operation rises from 1 to 3 (3 times as many), on average over 39 settings.");
     }
 
     @Test
@@ -315,10 +336,10 @@ final class AnswerTest {
                 .forEach(cell -> cell.with(Metric.LOST_COUNT, 15 * cells.indexOf(cell) - 29)
                         .ended(CellStatus.INVALID, 1, "Lost."));
         assertSentences(
-                "With partitions, all 3 tests lose values.",
+                "Under partition, all 3 tests lose values.",
                 "The number of lost values is 16 to 46 in 3 tests, and 0 in 3 others.");
         assertEquals("", finding().evidence());
-        assertFalse(finding().isOpen());
+        assertEquals(List.of(), undecided());
     }
 
     @Test
@@ -327,7 +348,7 @@ final class AnswerTest {
         lastRepeats().forEach(cell -> cell.named("tree"));
         addSteady("b", "latency=10", 2);
         lastRepeats().forEach(cell -> cell.named("star").seeded(cells.indexOf(cell)));
-        assertSentences("star has the fewest messages per operation: 2, against 4 for tree.");
+        assertSentences("star has the fewest messages per operation: 2, against 4 for tree (twice as many).");
 
         lastRepeats().forEach(cell -> cell.with(Map.of("latency", "50")));
         assertEquals(List.of(), answers());
@@ -345,7 +366,7 @@ final class AnswerTest {
             }
         }
         choose("node-count", Metric.MSGS_PER_OP);
-        assertEquals(List.of("3 nodes: 12 | 15", "6 nodes: 24 | 30"), rows());
+        assertEquals(List.of("3 nodes: 12 | 15 | 13.5", "6 nodes: 24 | 30 | 27"), rows());
     }
 
     @ParameterizedTest
@@ -366,7 +387,7 @@ final class AnswerTest {
         add("star", "nemesis=kill", 7, 5, 6);
         add("flood", "nemesis=kill", 40, 60, 50);
 
-        assertSentences("tree and star tie for the fewest messages per operation: 4.93, against 49.3 for flood.");
+        assertSentences("tree (5) and star (6) have the fewest messages per operation, against 50 for flood.", "Their order is not clear.");
     }
 
     @Test
@@ -380,7 +401,7 @@ final class AnswerTest {
         assertSentences(
                 "lossy fails in 1 of 3 tests.",
                 "tree and star pass all their tests.",
-                "Of those that pass, star has the fewest messages per operation: 2, against 4 for tree.");
+                "Of those that pass, star has the fewest messages per operation: 2, against 4 for tree (twice as many).");
     }
 
     @Test
@@ -392,7 +413,7 @@ final class AnswerTest {
         lastRepeats().get(0).withDeadNode();
 
         assertSentences(
-                "With kills, fragile stops serving in 1 of 3 tests.",
+                "Under kill, fragile stops serving in 1 of 3 tests.",
                 "chatty passes all its tests.",
                 "The number of messages per operation is 4 for chatty.");
     }
@@ -429,7 +450,7 @@ final class AnswerTest {
         }
         choose("latency", Metric.MSGS_PER_OP);
 
-        assertSays("stays about the same");
+        assertSays("shows no clear change. The widest gap is 1,000 against 1,120 with 1 node.");
         assertEquals("", finding().qualifications());
     }
 
@@ -444,23 +465,141 @@ final class AnswerTest {
             lastRepeats().forEach(cell -> cell.named("broadcast"));
         }
 
-        assertTrue(alone.contains("rises 9.2 times"), alone);
+        assertTrue(alone.contains("9.2 times as many"), alone);
         assertEquals(alone, finding().sentence() + finding().evidence());
     }
 
     @Test
-    void effectsNameTheirKindOfMean() throws IOException {
-        for (String fault : List.of("none", "kill")) {
-            addSteady("star", "node-count=3 nemesis=" + fault, 2);
-            addSteady("star", "node-count=9 nemesis=" + fault, 8);
+    void oppositeEffectsAreNotCalledTheSame() {
+        for (String fault : List.of("none", "pause")) {
+            add("star", "node-count=5 nemesis=" + fault, 147, 145, 149);
+            add("tree", "node-count=5 nemesis=" + fault, 77, 76, 79);
+            add("star", "node-count=25 nemesis=" + fault, 182, 180, 183);
+            add("tree", "node-count=25 nemesis=" + fault, 266, 262, 269);
         }
-        cells.forEach(cell -> cell.with(Metric.OK_FRACTION, 1));
-        String effects = Files.readString(report().resolveSibling("effects.csv"));
 
-        assertTrue(
-                effects.lines().anyMatch(row -> row.matches(".*per-op,nemesis,none,kill,,2,4,4,.*,geometric")),
-                effects);
-        assertTrue(effects.lines().anyMatch(row -> row.matches(".*ok-fraction,node-count,.*,arithmetic")), effects);
+        assertSays("The winner changes with the node count");
+        assertEquals(List.of("5 nodes: tree | tree", "25 nodes: star | star"), rows(finding().map().orElseThrow()));
+    }
+
+    @Test
+    void aTenfoldPeakOfSingleTestsIsNamed() {
+        List.of(1, 2, 3).forEach(value -> add("node", "env.A=" + value, value == 2 ? 20 : 2));
+
+        assertSentences("The number of messages per operation peaks at 20 with A=2, against 2 with A=1 and 2 with A=3."
+                + " With only one repeat, this may be chance.");
+    }
+
+    @Test
+    void aNoisyFaultHidesNoClearOneAndAloneGetsMoreRepeats() {
+        add("star", "nemesis=none", 37, 33, 34);
+        add("star", "nemesis=partition", 2021, 1915, 1735);
+        add("star", "nemesis=pause", 38, 32, 1431);
+
+        assertSentences(
+                "Under partition, the number of messages per operation rises from 34.7 to 1,890 (55 times as many).",
+                "The repeats show no clear change under pause.");
+        assertEquals(List.of("no faults", "pause"), undecided());
+    }
+
+    @Test
+    void aCurveThatFirstFallsInOneSettingIsNotLinear() {
+        List<Integer> intervals = List.of(100, 200, 1000, 2000);
+        for (int interval : intervals) {
+            addSteady("star", "latency=10 flush=" + interval, interval);
+            addSteady("star", "latency=250 flush=" + interval, interval == 100 ? 300 : interval);
+        }
+        choose("flush", Metric.MSGS_PER_OP);
+
+        assertFalse(finding().sentence().contains("linearly"), finding().sentence());
+        assertSays("But it falls from 300 to 200 with 250 ms of latency as flush goes from 100 to 200.");
+    }
+
+    @Test
+    void aCostThatDependsOnTwoAxesSaysHow() {
+        for (int flush : List.of(50, 1500)) {
+            for (int latency : List.of(10, 200)) {
+                String setting = "flush=%s latency=%s nemesis=".formatted(flush, latency);
+                addSteady("star", setting + "none", flush + latency);
+                addSteady("star", setting + "slow", flush + latency + 1800);
+            }
+        }
+        choose("nemesis", Metric.MSGS_PER_OP);
+
+        assertSays("The factor shrinks as flush and the network's latency increase. It is 31 with flush 50 and 10 ms of latency");
+    }
+
+    @Test
+    void theCheapestValueWithinTheLimitsIsChosen() {
+        List.of(150, 350, 800).forEach(batch -> addLimited("star", "batch=" + batch + "ms", 4200.0 / batch, batch));
+
+        assertEquals("Choose batch 350ms.", choice().sentence());
+        assertEquals(
+                "Of the values that meet the limit stable-latency.max < 600 ms, it has the fewest messages per operation: 12."
+                        + " With batch 800ms, tests miss it.",
+                choice().details());
+        Answer answer = answers().get(0);
+        assertEquals(List.of(), answer.failures());
+        assertEquals(3, answer.cells().stream().filter(answer::explains).count());
+        assertEquals(List.of(), undecided());
+    }
+
+    @Test
+    void theChoiceIsMadeForEachSettingAndOneNearItsLimitNeedsMoreRepeats() {
+        for (int latency : List.of(10, 200, 900)) {
+            List.of(150, 350, 550)
+                    .forEach(batch -> addLimited("star", "latency=" + latency + " batch=" + batch, 4200.0 / batch, batch + latency));
+        }
+        cells.get(6).with(Metric.STABLE_MAX, 590);
+        choose("batch", Metric.MSGS_PER_OP);
+
+        assertEquals(
+                "Choose batch 550 with 10 ms of latency, and 350 with 200 ms of latency."
+                        + " No value of batch meets the limit with 900 ms of latency.",
+                choice().sentence());
+        assertEquals(
+                List.of("10 ms of latency: 550?", "200 ms of latency: 350", "900 ms of latency: none"),
+                rows(choice().map().orElseThrow()));
+        assertEquals(List.of("batch 550, 10 ms of latency"), undecided());
+    }
+
+    @Test
+    void aValueThatFailsInOneSettingIsChosenInNoneAndItsFailureLeads() {
+        for (String fault : List.of("none", "kill")) {
+            addLimited("safe", "nemesis=" + fault, 4, 100);
+            addLimited("lossy", "nemesis=" + fault, 2, 100);
+        }
+        lastRepeats().get(0).ended(CellStatus.INVALID, 1, "Lost 1 element.");
+
+        assertTrue(sentences().get(0).startsWith("Under kill, lossy fails in 1 of 3 tests"));
+        assertEquals("Choose safe in both settings.", choice().sentence());
+        assertTrue(answers().get(0).cells().stream().noneMatch(answers().get(0)::explains));
+    }
+
+    @Test
+    void missesStillNeedADiagnosisIfNoValueMeetsTheLimit() {
+        List.of(700, 800).forEach(batch -> addLimited("star", "batch=" + batch, 1, batch));
+
+        assertEquals("No value of batch meets the limit stable-latency.max < 600 ms.", choice().sentence());
+        assertTrue(answers().get(0).cells().stream().noneMatch(answers().get(0)::explains));
+    }
+
+    @Test
+    void aTableThatIsMostlyOneValueIsShortInText() {
+        for (String fault : List.of("none", "loss", "slow", "pause", "partition", "kill")) {
+            add("star", "nemesis=" + fault, fault.equals("kill") ? 9 : 1);
+        }
+
+        assertEquals(List.of("no faults: 1", "kill: 9", "the other 4: 1"), rows(finding().textTable()));
+    }
+
+    @Test
+    void unequalRepeatsAreNamed() {
+        add("star", "nemesis=none", 10, 11, 12);
+        add("star", "nemesis=kill", 30, 33, 36, 40, 40, 37);
+
+        assertSays("rises from 11 to 36");
+        assertSays("The figures are means of 3 to 6 repeats.");
     }
 
     private Path report() {

@@ -1,6 +1,7 @@
 package dev.glomers.runner.report.chart;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.checkers.drawing.MarkStyle;
 import dev.glomers.runner.archive.CellRecord;
@@ -77,9 +78,9 @@ final class FindingChartTest {
     @CsvSource(delimiter = '|', textBlock = """
             rate=5,10                                      | 2 | 4
             node-count=3,5 nemesis=none,slow,pause,loss    | 2 | 8
-            node-count=3,5 strategy=a,b topology=line,grid | 4 | 0
+            node-count=3,5 strategy=a,b topology=line,grid | 10 | 0
             """)
-    void eachMeanHasAMarkAndEachSettingOrSingleTestADotUnlessThereAreLines(String axes, int means, int dots) {
+    void eachFigureOfTheTableHasAMarkWhichIsASmallDotForASettingWithoutColour(String axes, int means, int dots) {
         String plot = plot(matrix(axes));
         assertEquals(
                 dots, all("(#" + MarkStyle.Shape.SMALL_CIRCLE.id() + ")", plot).size());
@@ -94,6 +95,11 @@ final class FindingChartTest {
                 .sorted()
                 .toList();
         assertEquals(0.1, (xs.get(1) - xs.get(0)) / (xs.get(2) - xs.get(0)), 0.01);
+    }
+
+    @Test
+    void theAxisOfTimesHasItsUnit() {
+        assertTrue(plot(matrix("flush-interval=1.1s,100ms")).contains("flush-interval in ms"));
     }
 
     @ParameterizedTest
