@@ -111,7 +111,7 @@ final class WithoutMaelstromIT {
             String output = run(0, "--maelstrom-version=0.0.0", "--sha256=" + "0".repeat(64));
 
             assertTrue(output.contains("Skipped Maelstrom, because Maelstrom's release can't be downloaded"), output);
-            assertTrue(output.contains("Findings from the simulator:\n  g-counter: "), output);
+            assertTrue(output.matches("(?s).*\nFindings from the simulator:\n  [^\n]*messages.*"), output);
         }
         assertEquals(1, Archive.open(results()).runs().size());
     }
