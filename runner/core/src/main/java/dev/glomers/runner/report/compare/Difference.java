@@ -25,10 +25,10 @@ public record Difference(
                 .sorted(comparing(
                         it -> it.judgement() == Judgement.NEW_FAILURE ? Judgement.REGRESSION : it.judgement()))
                 .forEach(rows::add);
-        run.suspects()
-                .filter(it -> it.isConsistent() || run.criteria().comparesEngines())
-                .map(JudgedMetric::row)
-                .forEach(rows::add);
+        List<JudgedMetric> likely = run.criteria().comparesEngines()
+                ? EngineAgreement.of(run).unexplained(run.suspects())
+                : run.suspects().filter(JudgedMetric::isConsistent).toList();
+        likely.forEach(it -> rows.add(it.row()));
         return rows.stream().distinct().toList();
     }
 

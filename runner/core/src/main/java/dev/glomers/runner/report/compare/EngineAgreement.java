@@ -76,7 +76,7 @@ record EngineAgreement(RunComparison run, int tests, List<Difference> otherVerdi
     }
 
     /** Those of these means that are outside the band, although the seeds of a configuration don't vary that much. */
-    private List<JudgedMetric> unexplained(Stream<JudgedMetric> some) {
+    List<JudgedMetric> unexplained(Stream<JudgedMetric> some) {
         return some.filter(run::isOutsideBand)
                 .filter(mean -> mean.deltas().stream().anyMatch(EngineAgreement::isApart))
                 .toList();

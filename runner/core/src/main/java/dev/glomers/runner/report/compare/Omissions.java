@@ -98,11 +98,12 @@ record Omissions(List<String> gaps, List<String> remarks) {
                 .toList();
     }
 
-    /** Those that no test has, or that differ in some configuration for a reason other than the node. */
+    /** Those that no test could compare. A gate needs them in every configuration. */
     private static List<String> notCompared(RunComparison run, List<Metric> metrics) {
+        boolean isGate = run.criteria().threshold().isPresent();
         return metrics.stream()
                 .filter(metric -> run.deltas().noneMatch(delta -> delta.metric() == metric && delta.isComparable())
-                        || run.settings()
+                        || isGate && run.settings()
                                 .anyMatch(it -> it.metric() == metric && it.judgement() == Judgement.NOT_COMPARABLE))
                 .map(Metric::label)
                 .toList();
