@@ -11,16 +11,18 @@
 @if(!answer.failures().isEmpty())
 <p class="claim failure">${String.join(" ", answer.failures())}</p>
 @endif
+@if(answer.choice().isPresent())
+<div id="${page.anchorOfChoice(answer)}">
+@template.choice(choice = answer.choice().get())
+</div>
+@endif
 @for(Finding finding : answer.findings())
 <div id="${page.anchor(finding)}">
 @template.finding(finding = finding, addresses = page.addresses())
 </div>
 @endfor
-@if(answer.isOpen() && page.run().manifest().canGrow() && page.addresses().hasPages())
-<p class="quiet">More repeats may settle what is open: <code>glomers run --resume ${page.run().manifest().experiment()}/${page.run().manifest().runId()} <span class="whole">--repeats ${answer.moreRepeats()}</span></code></p>
-@endif
 @endfor
-@if(first != null && !first.summary().isChosen())
+@if(first != null && !first.summary().isChosen() && first.choice().isEmpty())
 <p class="quiet">To change this comparison, add a line like this to the experiment: <code>${first.key()}</code></p>
 @endif
 <div class="explorer" id="explorer">

@@ -9,7 +9,6 @@
 @import dev.glomers.runner.report.format.StatusMark
 @import dev.glomers.runner.report.RunConclusion.MissedExpectation
 @import dev.glomers.runner.report.Page
-@import dev.glomers.runner.report.answer.Finding
 @import dev.glomers.runner.report.RunWarnings
 @import dev.glomers.runner.archive.CellRecord
 @import dev.glomers.runner.archive.RunClock
@@ -49,10 +48,10 @@ $unsafe{Chart.shapes()}
 @endif
 </ul>
 @endif
-@if(page.findings().size() > 1)
+@if(!page.contents().isEmpty())
 <ol class="contents" aria-label="findings">
-@for(Finding finding : page.findings())
-<li><a href="#${page.anchor(finding)}">${Page.title(finding)}</a>: ${finding.sentence()}</li>
+@for(Page.Entry entry : page.contents())
+<li><a href="#${entry.anchor()}">${entry.title()}</a>: ${entry.sentence()}</li>
 @endfor
 </ol>
 @endif

@@ -1,6 +1,7 @@
 package dev.glomers.runner.report;
 
-import dev.glomers.runner.report.analysis.Dimension;
+import java.util.ArrayList;
+import java.util.function.UnaryOperator;
 import java.util.LinkedHashMap;
 import static java.util.stream.Collectors.joining;
 
@@ -84,16 +85,32 @@ public record Page(
         return "finding-" + key(finding);
     }
 
-    private String key(Finding finding) {
-        List<String> cases = answers.stream().map(Answer::name).toList();
-        return (cases.indexOf(finding.summary().name()) + 1) + "-"
-                + finding.metric().label();
+    public String anchorOfChoice(Answer withChoice) {
+        return "choice-" + number(withChoice.name());
     }
 
-    /** The name of a finding in their list: its cases, or its metric if all findings are about the same tests. */
-    public static String title(Finding finding) {
-        String cases = finding.summary().name();
-        return cases.isEmpty() ? finding.metric().words() : cases;
+    private String key(Finding finding) {
+        return number(finding.summary().name()) + "-" + finding.metric().label();
+    }
+
+    private int number(String answerName) {
+        return answers.stream().map(Answer::name).toList().indexOf(answerName) + 1;
+    }
+
+    /** A line of the list with which the report begins. */
+    public record Entry(String anchor, String title, String sentence) {}
+
+    /** The choices and the findings. Empty if there is only one, since that is at the top itself. */
+    public List<Entry> contents() {
+        List<Entry> entries = new ArrayList<>();
+        for (Answer each : answers) {
+            UnaryOperator<String> title = subject -> each.name().isEmpty() ? subject : each.name();
+            each.choice().ifPresent(it -> entries.add(new Entry(anchorOfChoice(each), title.apply("choice"), it.sentence())));
+            each.findings()
+                    .forEach(it -> entries.add(
+                            new Entry(anchor(it), title.apply(it.metric().words()), it.sentence())));
+        }
+        return entries.size() > 1 ? entries : List.of();
     }
 
     /** Whether the explorer comes after the verdicts, because the run has measurements but no comparison. */
@@ -115,7 +132,7 @@ public record Page(
         Map<String, String> choices = new LinkedHashMap<>();
         choices.put("case", finding.summary().name());
         choices.put("metric", finding.metric().label());
-        choices.put("lines", finding.lines().map(Dimension::name).orElse(""));
+        choices.put("lines", "");
         choices.put("panels", "");
         choices.put("others", "mean");
         return choices.entrySet().stream()
@@ -159,10 +176,12 @@ public record Page(
         return others.size() <= MAX_CARDS ? others : List.of();
     }
 
-    /** Whether one answer covers the run, and its sentences already say what was missed. They speak only of limits. */
+    /** Whether the sentences of the answers already say what was missed. They speak only of limits. */
     public boolean areMissesInAnswer() {
-        return answers.stream().anyMatch(it -> it.name().isEmpty())
-                && answer.misses().stream().allMatch(RunConclusion.MissedExpectation::isJudgedLimit);
+        boolean hasOneAnswer = answers.stream().anyMatch(it -> it.name().isEmpty());
+        return answer.misses().stream()
+                .allMatch(miss -> (hasOneAnswer && miss.isJudgedLimit())
+                        || answers.stream().anyMatch(it -> it.explains(miss.cell())));
     }
 
     public String setupOf(Answer comparison) {

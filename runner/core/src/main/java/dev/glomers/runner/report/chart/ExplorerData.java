@@ -10,7 +10,6 @@ import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.answer.Alternative;
 import dev.glomers.runner.report.effects.Sample;
 import dev.glomers.runner.report.format.Numbers;
-import dev.glomers.runner.report.format.SettingWords;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -62,7 +61,7 @@ public record ExplorerData(
             return view.summary().axes().stream()
                     .map(axis -> new Axis(
                             axis.name(),
-                            SettingWords.axis(axis.name()),
+                            axis.title(),
                             axis.values(),
                             axis.labels(),
                             axis.numbers(),
@@ -147,8 +146,7 @@ public record ExplorerData(
     }
 
     private static Stream<List<Integer>> comparedPositions(Finding finding) {
-        return finding.settingsOfLines().stream()
-                .flatMap(List::stream)
+        return finding.settings().stream()
                 .flatMap(setting -> setting.alternatives().stream())
                 .flatMap(configuration -> configuration.cells().stream().limit(1))
                 .map(finding.summary()::position);

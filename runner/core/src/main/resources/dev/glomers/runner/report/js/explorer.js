@@ -42,7 +42,8 @@ function cellOfMean(mean, metric, limits, ...more) {
 function numbersOf(view) {
   const {by, lines, panels, metric, against} = view;
   const columns = groupedBy(view.points, point => `${point.panel} ${point.line}`);
-  const nameOf = ([{line, panel}]) => [lines?.labels[line], panels?.labels[panel]].filter(Boolean).join(", ") || "mean";
+  const nameOf = ([{line, panel, settings, omitsSettings}]) => [lines?.labels[line], panels?.labels[panel]].filter(Boolean).join(", ")
+    || (omitsSettings ? `mean of ${settings} ${settings === 1 ? "setting" : "settings"}` : "mean");
   const entries = (column, step) => {
     const point = column.find(each => each.step === step), measured = column.filter(each => each.mean !== null);
     const across = against ? [cellOfMean(point?.across ?? null, against, [])] : [];

@@ -69,7 +69,8 @@ function pointsOfLine(configurations, {subject, metric, against, by, lines, pane
     const dotOfMean = mean === null ? [] : [{value: mean, words: `${name}: ${shownMean(mean, metric.unit, limits)}, the mean of ${settings.length} of ${all.length} settings`}];
     const change = own.map(point => metric.steps[point] ?? " ").find(sign => sign === "x" || !isAveraged) ?? " ";
     return {
-      step, line, panel, mean, limits, change, across: against ? meanOf(against, counted) : null, omitsSettings: settings.length < all.length,
+      step, line, panel, mean, limits, change, across: against ? meanOf(against, counted) : null,
+      settings: settings.length, omitsSettings: settings.length < all.length,
       dots: isAveraged ? [...dotOfMean, ...dots.filter(dot => dot.hasFailed)] : dots,
     };
   });
