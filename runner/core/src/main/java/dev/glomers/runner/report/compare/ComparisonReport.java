@@ -19,8 +19,6 @@ import java.util.function.UnaryOperator;
 /** Compares runs with a base run, which it calls {@code base} or {@code baseline release-1}. */
 public record ComparisonReport(
         Run baseRun, String baseName, List<RunComparison> runs, List<Metric> metrics, OptionalDouble threshold) {
-    public static final List<Metric> USUAL_METRICS = Metric.key();
-
     /** What a gate makes of a comparison. */
     public enum Verdict {
         PASSED,
