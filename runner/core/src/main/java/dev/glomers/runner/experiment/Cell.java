@@ -322,7 +322,7 @@ public record Cell(
                 set(Cell::seed).to(Optional.of(fixedSeed)),
                 set(Cell::timeout).to(timeout.or(() -> Optional.of(WHILE_TUNING))),
                 set(Cell::tunables).to(List.of()),
-                set(Cell::report).to(ReportChoice.NONE),
+                set(Cell::report).to(new ReportChoice(report.metrics(), "")),
                 set(Cell::unjudged).to(UnjudgedLimits.NONE),
                 set(Cell::sharedSeed).to(Optional.empty()));
     }
