@@ -10,7 +10,6 @@ import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.Operation;
 import dev.glomers.checkers.picture.Scene;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -35,16 +34,14 @@ final class ValueArrivals {
     private record Journey(int value, String lastNode, long nanos) {}
 
     /** @param add the function of the ops that add a value */
-    ValueArrivals(Scene scene, String add, ValueField requests, Collection<ValueField> fields) {
+    ValueArrivals(Scene scene, String add, ValueField requests, ValueFields fields) {
         this.scene = scene;
         this.requests = requests;
         findPauses(findAdditions(add));
         trusted.add(requests);
         // After a pause, a node finds all messages at once, and its threads take them in any order.
-        fields.stream()
-                .filter(field -> !field.isRejected())
-                .filter(field -> field.contradictions().stream().allMatch(this::meetsPause))
-                .forEach(trusted::add);
+        trusted.addAll(fields.passing(
+                field -> !field.isRejected() && field.contradictions().stream().allMatch(this::meetsPause)));
     }
 
     /** Returns when the history begins, on the clock of the messages. An op begins shortly before its request is sent. */

@@ -32,6 +32,10 @@ final class ValueField {
         return isRejected;
     }
 
+    boolean hasDelivered() {
+        return !arrivals.isEmpty();
+    }
+
     /** The values that have reached a node or a service in this field. */
     BitSet deliveredTo(String receiver) {
         return delivered.computeIfAbsent(receiver, first -> new BitSet());

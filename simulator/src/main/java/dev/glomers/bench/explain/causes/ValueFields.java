@@ -1,10 +1,13 @@
 package dev.glomers.bench.explain.causes;
 
+import dev.glomers.bench.explain.Propagation.Hop;
 import dev.glomers.wire.Message;
+import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -13,18 +16,61 @@ import tools.jackson.databind.JsonNode;
  * that its sender cannot know as a value, which soon happens to counters, ids and timestamps.
  */
 final class ValueFields {
-    /** Messages with random keys would have no end of fields. */
-    private static final int MAX_FIELDS = 200;
+    /** Messages with random keys would have no end of places. */
+    private static final int MAX_PLACES = 1000;
     /** In a list of lists that are not longer, such as pairs of an offset and a value, each index has its own meaning. */
     private static final int MAX_TUPLE_LENGTH = 4;
 
     private static final int MAX_DIGITS = 9;
-    private static final String ITEM = "[]";
 
-    private final Map<String, ValueField> byPath = new LinkedHashMap<>();
+    // These steps have digits, so no key leads to the same place.
+    private static final String ANY_KEY = "key 1";
+    private static final String NUMERIC_KEY = "the key 1";
+    private static final String FIRST_ITEM = "item 0";
+    private static final String LATER_ITEM = "items from 1";
 
-    Collection<ValueField> all() {
-        return byPath.values();
+    private final List<Place> places = new ArrayList<>();
+    private final Place root = new Place();
+
+    /** A path in the messages, which begins with their type. */
+    private final class Place {
+        private final Map<String, Place> below = new LinkedHashMap<>();
+        private final ValueField field = new ValueField();
+        /** For the first item of a list, the place of the others. */
+        private @Nullable Place rest;
+
+        /** Null if there are too many places. */
+        @Nullable
+        Place at(String step) {
+            Place place = below.get(step);
+            if (place == null && places.size() < MAX_PLACES) {
+                place = new Place();
+                below.put(step, place);
+                places.add(place);
+            }
+            return place;
+        }
+    }
+
+    /**
+     * The fields that have delivered numbers and pass a check. A list may begin with an offset, so its first item is a field of
+     * its own. That field has shown much less than the rest of the list, and counts only if the rest passes too.
+     */
+    List<ValueField> passing(Predicate<ValueField> check) {
+        return places.stream()
+                .filter(place -> place.field.hasDelivered() && check.test(place.field))
+                .filter(place -> place.rest == null || check.test(place.rest.field))
+                .map(place -> place.field)
+                .toList();
+    }
+
+    /** Holds all fields against what a client's read has returned. */
+    void check(Hop read, BitSet returned) {
+        for (Place place : places) {
+            if (place.field.hasDelivered()) {
+                place.field.check(read, returned);
+            }
+        }
     }
 
     /**
@@ -34,24 +80,23 @@ final class ValueFields {
      */
     Map<ValueField, BitSet> newsIn(Message message, BitSet knowable) {
         Search search = new Search(message.dest(), knowable);
-        message.body().forEachEntry((name, content) -> {
-            if (!name.equals("msg_id") && !name.equals("in_reply_to")) {
-                search.visitEntry(message.type(), name, content);
+        Place ofType = root.at(message.type());
+        if (ofType != null) {
+            for (Map.Entry<String, JsonNode> entry : message.body().properties()) {
+                if (!entry.getKey().equals("msg_id") && !entry.getKey().equals("in_reply_to")) {
+                    search.visitEntry(ofType, entry.getKey(), entry.getValue());
+                }
             }
-        });
+        }
         return search.news;
     }
 
-    /** A number that can be an index, or else -1. */
+    /** An integer that can be an index, or else a negative number. */
     static int valueOf(JsonNode number) {
         return number.isIntegralNumber() && number.canConvertToInt() ? number.intValue() : -1;
     }
 
-    private @Nullable ValueField fieldAt(String path) {
-        return byPath.size() < MAX_FIELDS ? byPath.computeIfAbsent(path, first -> new ValueField()) : byPath.get(path);
-    }
-
-    private final class Search {
+    private static final class Search {
         private final Map<ValueField, BitSet> news = new LinkedHashMap<>();
         private final String receiver;
         private final BitSet knowable;
@@ -61,50 +106,57 @@ final class ValueFields {
             this.knowable = knowable;
         }
 
-        /** A key can be a value itself. All keys with digits, such as the ids of nodes, lead to the same fields. */
-        void visitEntry(String path, String name, JsonNode content) {
+        /** A key can be a value itself. All keys with digits, such as the ids of nodes, lead to the same place. */
+        void visitEntry(Place object, String name, JsonNode content) {
             int digits = 0;
             for (int i = 0; i < name.length(); i++) {
-                digits += Character.isDigit(name.charAt(i)) ? 1 : 0;
+                digits += '0' <= name.charAt(i) && name.charAt(i) <= '9' ? 1 : 0;
             }
             if (digits > 0 && digits == name.length()) {
-                add(fieldAt(path + "{}"), digits > MAX_DIGITS ? -1 : Integer.parseInt(name));
+                add(object.at(NUMERIC_KEY), digits > MAX_DIGITS ? -1 : Integer.parseInt(name));
             }
-            visit(path + "." + (digits > 0 ? "*" : name), content);
+            if (content.isNumber() || content.isContainer()) {
+                visit(object.at(digits > 0 ? ANY_KEY : name), content);
+            }
         }
 
-        private void visit(String path, JsonNode content) {
+        private void visit(@Nullable Place place, JsonNode content) {
             if (content.isNumber()) {
-                add(fieldAt(path), valueOf(content));
-            } else if (content.isObject()) {
-                content.forEachEntry((name, inner) -> visitEntry(path, name, inner));
-            } else if (content.isArray()) {
-                visitList(path, content);
+                add(place, valueOf(content));
+            } else if (place != null && content.isObject()) {
+                content.forEachEntry((name, inner) -> visitEntry(place, name, inner));
+            } else if (place != null && content.isArray()) {
+                visitList(place, content);
             }
         }
 
-        private void visitList(String path, JsonNode list) {
-            boolean isTuple = path.endsWith(ITEM) && list.size() <= MAX_TUPLE_LENGTH;
-            String items = path + ITEM;
-            // Long lists of numbers are most of the work, so their field is looked up only once.
-            ValueField field = fieldAt(items);
-            for (int i = 0; i < list.size(); i++) {
-                if (isTuple || !list.get(i).isNumber()) {
-                    visit(isTuple ? path + i : items, list.get(i));
+        private void visitList(Place list, JsonNode items) {
+            Place first = list.at(FIRST_ITEM);
+            Place rest = list.at(LATER_ITEM);
+            if (first == null || rest == null) {
+                return;
+            }
+            first.rest = rest;
+            for (int i = 0; i < items.size(); i++) {
+                JsonNode item = items.get(i);
+                if (item.isArray() && item.size() <= MAX_TUPLE_LENGTH) {
+                    for (int index = 0; index < item.size(); index++) {
+                        visit(rest.at("index " + index), item.get(index));
+                    }
                 } else {
-                    add(field, valueOf(list.get(i)));
+                    visit(i == 0 && item.isNumber() ? first : rest, item);
                 }
             }
         }
 
-        private void add(@Nullable ValueField field, int number) {
-            if (field == null || field.isRejected()) {
+        private void add(@Nullable Place place, int number) {
+            if (place == null || place.field.isRejected()) {
                 return;
             }
             if (number < 0 || !knowable.get(number)) {
-                field.reject();
-            } else if (!field.deliveredTo(receiver).get(number)) {
-                news.computeIfAbsent(field, first -> new BitSet()).set(number);
+                place.field.reject();
+            } else if (!place.field.deliveredTo(receiver).get(number)) {
+                news.computeIfAbsent(place.field, first -> new BitSet()).set(number);
             }
         }
     }

@@ -100,7 +100,7 @@ public final class ValueFollower {
     public Optional<Propagation> propagation(Scene scene) {
         return hasOddValues
                 ? Optional.empty()
-                : new ValueArrivals(scene, protocol.add, requests, fields.all()).propagation(responses);
+                : new ValueArrivals(scene, protocol.add, requests, fields).propagation(responses);
     }
 
     private Optional<Consumer<Hop>> ofRequest(Message request) {
@@ -152,7 +152,7 @@ public final class ValueFollower {
                 returned.set(value);
             }
         }
-        fields.all().forEach(field -> field.check(read, returned));
+        fields.check(read, returned);
         returned.andNot(responses.deliveredTo(read.dest()));
         responses.deliver(returned, new Hop(read.src(), read.dest(), read.sentNanos(), nanos));
     }

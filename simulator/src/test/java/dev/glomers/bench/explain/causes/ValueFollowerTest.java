@@ -91,6 +91,7 @@ class ValueFollowerTest {
     @ValueSource(
             strings = {
                 ALL,
+                "{'logs':{'n0.k3x':[12,0,1,2]}}",
                 "{'set':{'0':true,'1':true,'2':true}}",
                 "{'type':'log','entries':[[70,0],[71,1],[72,2]]}",
                 "{'type':'log','by':{'n0':[{'seq':9,'value':0},{'seq':8,'value':1},{'seq':7,'value':2}]}}"
@@ -143,6 +144,13 @@ class ValueFollowerTest {
     void aFieldThatOnlyAnnouncesValuesIsShownUpByARead() {
         send(400, "n0", "n2", "{'type':'have','values':[0,1,2]}");
         read(600, "n2", "[]");
+        relay(ALL);
+        assertMillis(800L, 900L, 1000L);
+    }
+
+    @Test
+    void theFirstItemOfAListIsNoValueIfTheOthersAreNone() {
+        send(400, "n0", "n2", "{'type':'bitmap','words':[1,4096]}");
         relay(ALL);
         assertMillis(800L, 900L, 1000L);
     }
