@@ -25,6 +25,8 @@ import tools.jackson.databind.node.ObjectNode;
 public record PlanFacts(PreparedTest test) {
     /** The setting for the program, the arguments and the directory of a node that is no service. */
     public static final String COMMAND = "the command of the node";
+    /** The setting for the seed. */
+    public static final String SEED = "the test's seed";
 
     /**
      * The options that are not at their defaults, the seed, the workload and the nodes.
@@ -38,7 +40,7 @@ public record PlanFacts(PreparedTest test) {
         plan.values().forEach((option, value) -> facts.put(option.label(), value));
         facts.put(TestOption.NODE_COUNT.label(), Integer.toString(plan.nodes().size()));
         facts.put(TestOption.CONCURRENCY.label(), Integer.toString(plan.concurrency()));
-        facts.put("the test's seed", Long.toString(plan.seed()));
+        facts.put(SEED, Long.toString(plan.seed()));
         test.scenario().ifPresent(scenario -> facts.put("the scenario", Digest.of(scenario.text())));
 
         PathWriter paths = new PathWriter(anchor.resolve(SavedStores.PLAN));

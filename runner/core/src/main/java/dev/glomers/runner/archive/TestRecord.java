@@ -4,6 +4,7 @@ import static dev.glomers.bench.support.Copy.copy;
 import static dev.glomers.bench.support.Copy.set;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.glomers.bench.input.PlanFacts;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -173,6 +174,18 @@ public record TestRecord(
                 own,
                 ofMachine,
                 Stream.concat(gaps.stream(), later.gaps.stream()).distinct().toList());
+    }
+
+    /** Whether another test of the same run is known to have the same node and options. It may have the same seed too. */
+    public boolean differsOnlyInSeed(TestRecord other) {
+        SortedMap<String, String> reseeded = new TreeMap<>(other.plan);
+        reseeded.computeIfPresent(PlanFacts.SEED, (name, seed) -> plan.get(name));
+        RecordChanges changes = new RecordChanges();
+        changes.compareAll("", plan, reseeded);
+        changes.compareFiles(files, other.files);
+        changes.compare("the build", build.script(), other.build.script());
+        changes.compare("the commit", build.commit(), other.build.commit());
+        return changes.isEmpty();
     }
 
     /** Names the gaps of this record, and all that is different in another one. Only the files that both have are compared. */

@@ -3,6 +3,7 @@ package dev.glomers.runner.report;
 import static java.util.stream.Collectors.joining;
 
 import dev.glomers.bench.check.evidence.BasisText;
+import dev.glomers.bench.support.Enumeration;
 import dev.glomers.checkers.text.Cut;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.CellRecord;
@@ -24,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The verdict of a run, what limits it, which tests failed, and how many cells have which mark.
@@ -70,8 +73,9 @@ public record RunConclusion(
             sentences.add(verdict.words());
         }
         List<FailedTests> failures = new ArrayList<>(FailedTests.of(listed));
-        // Beside other cases, the answer of a case says enough about a failure that was expected.
         List<CaseSummary> cases = CaseSummary.of(variation);
+        repeatedDesigns(variation, cases).ifPresent(sentences::add);
+        // Beside other cases, the answer of a case says enough about a failure that was expected.
         failures.removeIf(failed -> failed.isExpected()
                 && cases.size() > 1
                 && cases.stream().anyMatch(it -> it.isComparable() && it.cells().contains(failed.first())));
@@ -84,6 +88,20 @@ public record RunConclusion(
                 failures,
                 misses(listed),
                 StatusMark.count(cells));
+    }
+
+    /** Says why the findings leave out some tests. */
+    private static Optional<String> repeatedDesigns(Variation variation, List<CaseSummary> cases) {
+        Set<String> compared = cases.stream()
+                .flatMap(summary -> summary.cells().stream())
+                .map(CellRecord::id)
+                .collect(Collectors.toSet());
+        List<String> others = variation.groups().stream()
+                .filter(group -> !compared.contains(group.first().id()))
+                .map(group -> SafeText.visible(variation.groupLabel(group)))
+                .toList();
+        String sentence = "Not compared, because another design has the same node: %s.";
+        return others.isEmpty() ? Optional.empty() : Optional.of(sentence.formatted(Enumeration.some(others, 3)));
     }
 
     /** The sentence of screens and reports about the valid tests in which a fault affected no message. */

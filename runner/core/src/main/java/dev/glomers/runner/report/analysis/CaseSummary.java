@@ -31,7 +31,7 @@ public record CaseSummary(
     /** The axes of a case that asks what each fault does. */
     private static final List<String> FAULTS = List.of(Axes.NEMESIS);
 
-    /** Each test of the run is in one summary. Those that the user has asked for come first. */
+    /** Each test of the run is in one summary, unless its design repeats another. Those that the user has asked for come first. */
     public static List<CaseSummary> of(Variation variation) {
         Collection<List<CellRecord>> cases =
                 CellGroup.by(variation.cells(), CellRecord::name).values();
@@ -46,13 +46,19 @@ public record CaseSummary(
             summaries.add(
                     question.equals(FAULTS) && alike.size() > 1
                             ? ofFaults(isWholeRun ? "" : "faults", cells)
-                            : of(
-                                    isWholeRun ? "" : Enumeration.some(names, 3),
-                                    cells,
-                                    variation.choiceOf(cells.get(0))));
+                            : ofDistinct(variation, isWholeRun ? "" : Enumeration.some(names, 3), cells));
         });
         summaries.sort(comparing((CaseSummary it) -> it.choice().by().isEmpty()).thenComparing(it -> !it.isChosen()));
         return summaries;
+    }
+
+    /** Students get their own results, even if they have handed in the same program. */
+    private static CaseSummary ofDistinct(Variation variation, String name, List<CellRecord> cells) {
+        ReportChoice choice = variation.choiceOf(cells.get(0));
+        CaseSummary all = of(name, cells, choice);
+        return all.isComparable() && !variation.isClass()
+                ? of(name, Designs.distinct(variation.run(), cells), choice)
+                : all;
     }
 
     private static CaseSummary of(String name, List<CellRecord> cells, ReportChoice choice) {
