@@ -264,7 +264,7 @@ $unsafe{Chart.shapes()}
 @if(cell.reusedFrom() != null)
 <div><dt>reused from</dt><dd>${cell.reusedFrom()}</dd></div>
 @endif
-<div><dt>started</dt><dd>${cell.start().truncatedTo(java.time.temporal.ChronoUnit.SECONDS).toString()}</dd></div>
+<div><dt>started</dt><dd>${cell.knownStart().map(time -> time.truncatedTo(java.time.temporal.ChronoUnit.SECONDS).toString()).orElse("–")}</dd></div>
 <div><dt>took</dt><dd>${cell.measuredDuration().map(Numbers::duration).orElse("–")}</dd></div>
 <div><dt>test</dt><dd>${cell.id()}</dd></div>
 </dl>

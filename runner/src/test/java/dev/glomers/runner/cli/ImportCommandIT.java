@@ -339,6 +339,44 @@ final class ImportCommandIT {
     }
 
     @Test
+    void renamedResultsOfOnePersonAreNoClassAndNoRepeats() throws IOException {
+        List<String> kept = List.of(
+                "broadcast/20250301T120000-star", "broadcast/20250301T130000+0100-flood", "g-counter/2025-03-02", "3b/first", "3b/second");
+        for (String name : kept) {
+            Files.writeString(
+                    Files.createDirectories(folder.resolve("runs").resolve(name)).resolve("results.edn"),
+                    "{:stats {:count %s}, :workload {:valid? true}, :valid? true}".formatted(kept.indexOf(name)));
+        }
+
+        take(folder.resolve("runs"));
+
+        List<CellRecord> cells = onlyRun().cells();
+        assertTrue(cells.stream().noneMatch(cell -> cell.parameters().containsKey("node")), cells::toString);
+        assertEquals(kept.size(), CellGroup.of(cells).size());
+        assertEquals(
+                List.of("2025-03-01T12:00:00Z", "2025-03-01T12:00:00Z", "2025-03-02T00:00:00Z", "", ""),
+                cells.stream()
+                        .map(cell -> cell.knownStart().map(Instant::toString).orElse(""))
+                        .toList());
+        assertFalse(Files.readString(onlyRun().directory().resolve("cells.csv")).contains("1970"));
+    }
+
+    @Test
+    void storesWithEqualOptionsAreRepeatsUnlessTheUserHasLabelledThemDifferently() throws IOException {
+        store(project, "20250301T120000-star", "a", "true");
+        store(project, "20250301T130000-star", "b", "true");
+        store(project, "20250301T140000-flood", "c", "true");
+
+        take(project);
+
+        assertEquals(
+                List.of("star 2", "flood 1"),
+                CellGroup.of(onlyRun().cells()).stream()
+                        .map(group -> group.name() + " " + group.cells().size())
+                        .toList());
+    }
+
+    @Test
     void whatNoTwoPeopleAskedAlikeMakesNoColumnsInTheTableOfNodes() throws IOException {
         store(folder.resolve("class/alice"), FIRST, "a", "true");
         Path other = store(folder.resolve("class/bob"), FIRST, "a", "true").resolve("jepsen.log");

@@ -75,6 +75,9 @@ public record CellRecord(
     /** Explains the term on screens and pages. */
     public static final String DEFINITION = "A configuration is one combination of the experiment's parameters.";
 
+    /** The {@link #start} of an imported test whose store does not tell it. */
+    public static final Instant UNKNOWN_START = Instant.EPOCH;
+
     /** Drops metrics that are infinite or not a number. */
     public CellRecord {
         DirectoryName.check("test id", id);
@@ -171,6 +174,12 @@ public record CellRecord(
     /** The line that says what a valid verdict rests on; empty without a basis. */
     public String basisInWords() {
         return basis == null ? "" : BasisText.of(basis);
+    }
+
+    /** Empty if the test did not start, or was imported without a date. */
+    public Optional<Instant> knownStart() {
+        boolean isUnknown = start.equals(UNKNOWN_START) && engine.equals(RunManifest.IMPORTED);
+        return status.isStarted() && !isUnknown ? Optional.of(start) : Optional.empty();
     }
 
     /** Empty if the test did not start, or was imported without a log. */

@@ -40,7 +40,7 @@ public final class CellTable {
             new Column("harness", (run, cell) -> cell.harness()),
             new Column("seed", (run, cell) -> cell.seed()),
             new Column("exit-code", (run, cell) -> cell.exitCode()),
-            new Column("start", (run, cell) -> cell.status().isStarted() ? cell.start() : null),
+            new Column("start", (run, cell) -> cell.knownStart().orElse(null)),
             new Column(
                     "duration-s",
                     (run, cell) -> cell.measuredDuration()

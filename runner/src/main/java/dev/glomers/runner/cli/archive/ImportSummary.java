@@ -42,8 +42,11 @@ public record ImportSummary(Terminal terminal) {
                     count("no verdict", cell -> !cell.status().isVerdict()),
                     text(
                             LAST,
-                            cells -> ArchiveReport.date(
-                                    cells.get(cells.size() - 1).start()))),
+                            cells -> cells.stream()
+                                    .flatMap(cell -> cell.knownStart().stream())
+                                    .max(Comparator.naturalOrder())
+                                    .map(ArchiveReport::date)
+                                    .orElse(NOTHING))),
             List.of(LAST));
 
     public void print(List<CellRecord> cells) {

@@ -1,5 +1,6 @@
 package dev.glomers.runner.run.imports;
 
+import dev.glomers.bench.check.Checkers;
 import dev.glomers.checkers.history.StoreFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +18,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.codec.digest.DigestUtils;
 
@@ -30,15 +33,46 @@ public record FoundStore(Path folder, Path shown) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS[XX][X]", Locale.ROOT);
 
+    /** A date, perhaps with a time, and perhaps with a label. */
+    private static final Pattern DATED = Pattern.compile("(?<date>\\d{4}-?\\d\\d-?\\d\\d)"
+            + "(?:[T_-](?<time>\\d{6})(?:\\.\\d{3})?(?<offset>Z|[+-]\\d{4})?)?(?:[ _-](?<label>.+))?");
+    /** {@code 3b}, {@code 5a-kafka} or {@code challenge-4}. A number without a letter may be that of a student. */
+    private static final Pattern CHALLENGE = Pattern.compile("(challenge[_-]?0?[1-6][a-e]?|0?[1-6][a-e])([_-].*)?");
+
     /** The time at which the test began, unless somebody renamed the directory. */
     String name() {
         return String.valueOf(shown.getFileName());
     }
 
-    /** The name of the test, below which Jepsen stores it. Empty if the directory was renamed or moved. */
+    /** The name of the test, below which Jepsen stores it. Empty if the directory above may mean something else. */
     String testName() {
         boolean isInStore = start().isPresent() && above(above(shown)).endsWith(STORE);
-        return isInStore ? String.valueOf(above(shown).getFileName()) : "";
+        return isInStore || isBelowTask() ? String.valueOf(above(shown).getFileName()) : "";
+    }
+
+    /** Whether the directory above is named after a workload or a challenge, and so not after a person. */
+    private boolean isBelowTask() {
+        String above = String.valueOf(above(shown).getFileName()).toLowerCase(Locale.ROOT);
+        return CHALLENGE.matcher(above).matches()
+                || Checkers.workloads().stream()
+                        .anyMatch(workload -> above.equals(workload) || above.startsWith(workload + "-"));
+    }
+
+    /** What the user has written after a time in the directory's name: {@code star} in {@code 20250301T120000-star}. */
+    String label() {
+        Matcher dated = DATED.matcher(name());
+        return start().isEmpty() && dated.matches() ? Objects.requireNonNullElse(dated.group("label"), "") : "";
+    }
+
+    /** The time with which the name of a renamed directory begins. Without an offset, it counts as UTC. */
+    Optional<Instant> timeInName() {
+        Matcher dated = DATED.matcher(name());
+        if (!dated.matches()) {
+            return Optional.empty();
+        }
+        String time = Objects.requireNonNullElse(dated.group("time"), "000000");
+        String offset = Objects.requireNonNullElse(dated.group("offset"), "Z");
+        return startOf(Path.of(dated.group("date").replace("-", "") + "T" + time + ".000" + offset));
     }
 
     /** When the test began; empty if the directory was renamed. */
@@ -60,7 +94,7 @@ public record FoundStore(Path folder, Path shown) {
     Path home() {
         Path above = above(shown);
         // If the directory was renamed or moved, the directories above it may have any meaning.
-        return homeOf(start().isPresent() ? above(above) : above);
+        return homeOf(start().isPresent() || isBelowTask() ? above(above) : above);
     }
 
     /** The home of {@code store/} or of a directory in it. Any other directory is a home itself. */

@@ -10,6 +10,7 @@ import dev.glomers.bench.offline.CheckReport;
 import dev.glomers.bench.offline.CheckRequest;
 import dev.glomers.bench.offline.HistoryCheck;
 import dev.glomers.bench.offline.InvalidCheckException;
+import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.support.Version;
 import dev.glomers.checkers.history.History;
@@ -56,7 +57,7 @@ import java.util.stream.Stream;
 
 /**
  * Turns new stores into a run, a cell each in the order of the tests. Tests with the same name and parameters become
- * repetitions.
+ * repetitions. A test whose options are unknown is no repetition of another.
  */
 public record StoreImport(String experiment, List<Cell> cells, List<String> leftOut) {
     private static final String REPEAT = "repeat";
@@ -72,15 +73,30 @@ public record StoreImport(String experiment, List<Cell> cells, List<String> left
     }
 
     private record Candidate(FoundStore store, TestFacts facts, String sha256) {
-        /** Empty if the name only repeats the workload, as it does for Maelstrom. */
+        /** Leaves out a name that only repeats the workload, as it does for Maelstrom. May be empty. */
         String name() {
-            String name = facts.name().isEmpty() ? store.testName() : facts.name();
-            return name.equals(facts.parameters().get("workload")) ? "" : name;
+            String ofTest = facts.name().isEmpty() ? store.testName() : facts.name();
+            boolean isWorkload = ofTest.equals(facts.parameters().get("workload"));
+            return ((isWorkload ? "" : ofTest) + " " + store.label()).strip();
+        }
+
+        /** The name among the tests with the same traits. If its options are unknown, its directory must tell it from them. */
+        String nameAmong(List<Candidate> alike) {
+            return !hasOptions() && alike.size() > 1 ? (name() + " " + store.name()).strip() : name();
+        }
+
+        private List<?> traits() {
+            return List.of(store.home(), name(), facts.parameters());
+        }
+
+        /** A store that has lost its log and its test map does not even tell the number of nodes. */
+        boolean hasOptions() {
+            return facts.parameters().containsKey(TestOption.NODE_COUNT.label());
         }
     }
 
     private static Instant startOf(FoundStore store, TestFacts facts, Instant otherwise) {
-        return store.start().or(facts::start).orElse(otherwise);
+        return store.start().or(facts::start).or(store::timeInName).orElse(otherwise);
     }
 
     /** Plans an import. The stores may contain duplicates. */
@@ -151,13 +167,15 @@ public record StoreImport(String experiment, List<Cell> cells, List<String> left
             all.add(parameters);
         }
         Set<String> varying = varying(all);
+        Map<List<?>, List<Candidate>> alike = CellGroup.by(taken, Candidate::traits);
         List<Cell> cells = new ArrayList<>();
         for (int i = 0; i < taken.size(); i++) {
             Candidate each = taken.get(i);
             SortedMap<String, String> telling = new TreeMap<>(all.get(i));
             telling.keySet().retainAll(varying);
+            String name = each.nameAmong(alike.getOrDefault(each.traits(), List.of()));
             RunManifest.PlannedCell planned =
-                    new RunManifest.PlannedCell(idOf(each.name(), telling, ""), each.name(), all.get(i), List.of());
+                    new RunManifest.PlannedCell(idOf(name, telling, ""), name, all.get(i), List.of());
             cells.add(new Cell(planned, each.store(), each.facts(), each.sha256()));
         }
         return cells;
@@ -185,7 +203,7 @@ public record StoreImport(String experiment, List<Cell> cells, List<String> left
         try {
             for (Cell cell : cells) {
                 try {
-                    write(cell, writer, now);
+                    write(cell, writer);
                 } catch (IOException e) {
                     throw ArchiveException.ofCell(cell.planned().id(), writer.directory(), e);
                 }
@@ -198,7 +216,7 @@ public record StoreImport(String experiment, List<Cell> cells, List<String> left
         return writer.directory();
     }
 
-    private static void write(Cell cell, RunWriter writer, Instant now) throws IOException {
+    private static void write(Cell cell, RunWriter writer) throws IOException {
         String id = cell.planned().id();
         Path directory = writer.cellDirectory(id);
         List<CellWarning> warnings = new ArrayList<>();
@@ -234,7 +252,7 @@ public record StoreImport(String experiment, List<Cell> cells, List<String> left
                         cell.facts().harness(),
                         cell.facts().argv(),
                         null,
-                        startOf(cell.store(), cell.facts(), now),
+                        startOf(cell.store(), cell.facts(), CellRecord.UNKNOWN_START),
                         cell.facts().duration(),
                         result.explanation(),
                         warnings,
