@@ -1,5 +1,6 @@
 question: What does each way to broadcast cost, in messages and in time, as the cluster and the latency grow?
 report: {metrics: [msgs-per-op, stable-latency.p50], by: strategy}
+repeats: 1    # Without this line, Glomers adds seeds until the comparison is decided.
 
 workload: broadcast
 node: broadcast

@@ -1,5 +1,6 @@
 question: What does it cost to count together, with a replica on each node or with a shared store?
 report: {metrics: [msgs-per-op, op-latency.p50], by: strategy}
+repeats: 1    # Without this line, Glomers adds seeds until the comparison is decided.
 
 workload: g-counter
 node: g-counter

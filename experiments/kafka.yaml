@@ -1,5 +1,6 @@
 question: What does each way to keep logs cost, and how late do readers learn of a message?
 report: {metrics: [msgs-per-op, realtime-lag.max], by: strategy}
+repeats: 1    # Without this line, Glomers adds seeds until the comparison is decided.
 
 workload: kafka
 node: kafka

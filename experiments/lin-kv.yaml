@@ -2,6 +2,7 @@
 # The effect of a nemesis on a test depends on the test's seed, so look at longest-cut before you compare gaps.
 question: What does a linearizable store cost, in messages and in time, and how long is it gone when things break?
 report: {metrics: [msgs-per-op, op-latency.p50, downtime], by: strategy}
+repeats: 1    # Without this line, Glomers adds seeds until the comparison is decided.
 
 workload: lin-kv
 node: lin-kv

@@ -1,6 +1,7 @@
 # Each case increases one parameter. Computing takes no virtual time, so the protocol limits a case, not the machine.
 question: How far does the best program for each workload go, and what ends it?
 report: {metrics: [throughput, op-latency.p50, msgs-per-op]}
+repeats: 1    # Without this line, Glomers adds seeds until the comparison is decided.
 
 workload: broadcast
 node: {program: broadcast, args: {strategy: epoch}}

@@ -2,6 +2,7 @@
 # The effect of a nemesis on a test depends on the test's seed, so look at longest-cut before you compare gaps.
 question: What do strict serializable transactions cost, one by one and in batches, as the cluster and the latency grow?
 report: {metrics: [msgs-per-op, op-latency.p50], by: max-batch}
+repeats: 1    # Without this line, Glomers adds seeds until the comparison is decided.
 
 workload: txn-list-append
 node: {program: txn-list-append, args: {strategy: serializable}}

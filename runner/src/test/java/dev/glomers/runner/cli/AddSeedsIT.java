@@ -40,17 +40,6 @@ final class AddSeedsIT {
             options: {node-count: 3, rate: 20, time-limit: 10, nemesis: partition, nemesis-interval: 2}
             """;
 
-    private static final String COUNTER = """
-            question: What does the counter cost under partitions?
-            workload: g-counter
-            node: {program: g-counter, args: {max-latency: %s}}
-            options: {rate: 25, time-limit: 15, nemesis-interval: 3, nemesis: partition}
-            matrix:
-              node-count: [3, 5, 7]
-              latency: [10, 50, 100]
-            repeats: 3
-            """;
-
     private static final String ECHO = """
             import json, sys, time
             from delay import SECONDS
@@ -61,9 +50,6 @@ final class AddSeedsIT {
                 reply = dict(body, type=body["type"] + "_ok", in_reply_to=body["msg_id"])
                 print(json.dumps({"src": message["dest"], "dest": message["src"], "body": reply}), flush=True)
             """;
-
-    private static final String MORE_MESSAGES =
-            "(?s).*✗ regression [^\n]*messages per operation[^\n]*\\s+in \\d+ configurations.*";
 
     @TempDir
     private Path folder = Path.of("");
@@ -95,20 +81,9 @@ final class AddSeedsIT {
         run("ms800", RAFT.formatted("800ms"));
         run("ms799", RAFT.formatted("799ms"));
         Printed printed = glomers("compare", "ms800", "ms799", "--threshold", "5%");
-        assertEquals(0, printed.exitCode(), printed::toString);
-        assertTrue(printed.out().startsWith("No clear regression beyond 5 %"), printed.out());
+        assertEquals(4, printed.exitCode(), printed::toString);
+        assertTrue(printed.out().startsWith("Undecided: "), printed.out());
         assertFalse(printed.out().contains("✗") || printed.out().contains("✓"), printed.out());
-    }
-
-    @Test
-    @Tag("long")
-    @Tag("release")
-    void aChangeThatMakesEveryCellWorseFailsTheGateWithoutMoreSeeds() throws IOException {
-        run("before", COUNTER.formatted("1100ms"));
-        run("after", COUNTER.formatted("850ms"));
-        Printed printed = glomers("compare", "before", "after", "--threshold", "5%");
-        assertEquals(1, printed.exitCode(), printed::toString);
-        assertTrue(printed.out().matches(MORE_MESSAGES), printed.out());
     }
 
     @Test
@@ -117,7 +92,7 @@ final class AddSeedsIT {
         Run before = run("before", EPOCHS.formatted("600ms"));
         run("after", EPOCHS.formatted("400ms"));
         Printed undecided = glomers("compare", "before", "after", "--threshold", "5%", "--metric", "msgs-per-op");
-        assertEquals(0, undecided.exitCode(), undecided::toString);
+        assertEquals(4, undecided.exitCode(), undecided::toString);
         String command = undecided
                 .out()
                 .replace("\\\n", "")
@@ -132,11 +107,11 @@ final class AddSeedsIT {
         assertEquals(1, decided.exitCode(), decided::toString);
         assertTrue(decided.out().startsWith("1 regression beyond 5 %."), decided.out());
         List<CellRecord> cells = Archive.read(before.directory()).cells();
-        assertTrue(cells.size() >= 8 && cells.size() < 128, cells.size() + " cells");
+        assertTrue(cells.size() >= 3 && cells.size() < 24, cells.size() + " cells");
         assertEquals(before.cells().get(0), cells.get(0));
         assertTrue(cells.stream().allMatch(cell -> cell.argv().contains("600ms")), "the base keeps its version");
 
-        CellRecord added = cells.get(5);
+        CellRecord added = cells.get(2);
         CellRecord again = run("again", EPOCHS.formatted("600ms"), "--cell", added.id())
                 .cells()
                 .get(0);
@@ -145,24 +120,21 @@ final class AddSeedsIT {
 
     @Test
     @Tag("long")
-    void twelvePercentMoreMessagesFailTheGateWithFourSettingsAndThreeRepeats() throws IOException {
+    void twelvePercentMoreMessagesDoNotPassTheGateWithThreeRepeats() throws IOException {
         Path files = Path.of("src/test/resources/verdicts/plain-regression-passes");
         String experiment = Files.readString(files.resolve("mine.yaml"));
         Path node = Files.copy(files.resolve("node.py"), folder.resolve("node.py"));
         Files.setPosixFilePermissions(node, PosixFilePermissions.fromString("rwxr-xr-x"));
         String file = Files.writeString(folder.resolve("mine.yaml"), experiment).toString();
-        // Three repeats show such a change with most seeds, but not with all. results/studies/measurements.md has the
-        // rate.
         glomers("run", file, "--label=before", "--seed=1");
         Files.writeString(node, Files.readString(node).replace("INTERVAL = 0.30", "INTERVAL = 0.26"));
         glomers("run", file, "--label=after", "--seed=1");
 
         Printed printed = glomers("compare", "before", "after", "--threshold", "5%");
 
-        assertEquals(1, printed.exitCode(), printed::toString);
-        assertTrue(printed.out().matches(MORE_MESSAGES), printed.out());
-        String detail = glomers("compare", "before", "after", "--verbose").out();
-        assertTrue(detail.matches("(?s).*messages per operation[^\n]*in nemesis=none,node-count=3.*"), detail);
+        // So small a change takes six seeds to be clear.
+        assertEquals(4, printed.exitCode(), printed::toString);
+        assertTrue(printed.out().matches("(?s).*messages per operation[^\n]*\\s+in nemesis=none, ?node-count=3.*"), printed.out());
     }
 
     @Test

@@ -8,7 +8,6 @@ import dev.glomers.bench.needs.Need;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Run;
-import dev.glomers.runner.report.command.MoreRepeats;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -76,9 +75,6 @@ final class MoreRepeatsIT {
         assertTrue(grown.cells().containsAll(first.cells()));
         shell(0, "glomers run trial.yaml --seed 7 --rate 20");
         assertEquals(metrics(newest()), metrics(grown));
-        assertTrue(MoreRepeats.command(grown, 8)
-                .orElseThrow()
-                .endsWith(" run --resume results/trial/" + grown.manifest().runId() + " --repeats 8"));
     }
 
     @Test

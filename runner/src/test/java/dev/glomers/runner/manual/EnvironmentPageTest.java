@@ -41,7 +41,7 @@ final class EnvironmentPageTest {
             List.of(Pattern.compile("\\$\\{?(_?[A-Z][A-Z0-9_]+)"), Pattern.compile("\\b([A-Z][A-Z0-9]*_[A-Z0-9_]+)="));
 
     /** Glomers sets these for its own processes. The code that reads each one explains it. */
-    private static final Set<String> INTERNAL = Set.of("GLOMERS_COMMIT", "GLOMERS_FAMILY");
+    private static final Set<String> INTERNAL = Set.of("GLOMERS_BUILDS", "GLOMERS_COMMIT", "GLOMERS_FAMILY");
 
     @Test
     void thePageListsOurPublicVariablesAndNoneThatNothingUses() throws IOException {

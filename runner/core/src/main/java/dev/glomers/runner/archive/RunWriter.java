@@ -72,6 +72,15 @@ public final class RunWriter {
         });
     }
 
+    /** Plans further repeats while the run goes on. The plan still has all earlier cells. */
+    public synchronized void plan(List<RunManifest.PlannedCell> larger) {
+        Map<String, String> earlier = Map.copyOf(rows);
+        rows.clear();
+        larger.forEach(cell -> rows.put(cell.id(), earlier.getOrDefault(cell.id(), "")));
+        manifest = manifest.withPlan(larger);
+        writeManifest();
+    }
+
     private String rowOf(CellRecord cell) {
         return paths.shorten(table.row(manifest, cell));
     }

@@ -14,6 +14,7 @@ import java.util.TreeMap;
  * A case, from which {@link CellMaker} makes cells, unless the matrix has its workload or node. A run has a seed, a
  * repeat or neither.
  *
+ * @param fixesSeeds whether the experiment says how many seeds the case has, or plays a scenario
  * @param officialLimits those of the challenge, including any that the experiment has replaced
  */
 record Case(
@@ -25,6 +26,7 @@ record Case(
         SortedMap<String, Yaml.Scalar> options,
         Matrix matrix,
         List<Map<String, String>> runs,
+        boolean fixesSeeds,
         Optional<Duration> timeout,
         List<ExpectationReader.Group> expectations,
         List<PublishedRecord> records,

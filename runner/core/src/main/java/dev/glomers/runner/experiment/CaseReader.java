@@ -76,6 +76,7 @@ record CaseReader(
                 options,
                 matrix,
                 runs(all),
+                all.has("repeats") || all.has("seeds") || scenario.isPresent(),
                 all.get("timeout").flatMap(Yaml::asDuration),
                 withOfficialLimits(name, expectations(shared, own), officialLimits),
                 ExperimentKeys.items(all, "records").stream()
@@ -174,10 +175,12 @@ record CaseReader(
             String fix = "remove repeats: each seed is a run of its own already";
             all.key("seeds").refuse("seeds beside repeats", "one of them", fix);
         }
-        return seeds.map(CaseReader::seeds)
-                .or(() -> repeats.map(
-                        count -> runs("repeat", 1, count.asNumber(1, MAX_RUNS).orElse(1L))))
-                .orElse(List.of(Map.of()));
+        if (seeds.isPresent()) {
+            return seeds(seeds.get());
+        }
+        long count = repeats.flatMap(value -> value.asNumber(1, MAX_RUNS)).orElse(1L);
+        // A single test needs no number.
+        return count == 1 ? List.of(Map.of()) : runs("repeat", 1, count);
     }
 
     private static List<Map<String, String>> runs(String parameter, long first, long last) {

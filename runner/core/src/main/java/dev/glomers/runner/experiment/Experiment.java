@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  *
  * @param raceTests the value of the key {@code race-tests}, if the experiment has it
  * @param hasSubmissions whether {@code nodes} has the key {@code from}
+ * @param casesWithoutRepeats the names of the cases that leave the number of their seeds to Glomers. Each of their configurations has one cell
  */
 public record Experiment(
         String name,
@@ -25,6 +26,7 @@ public record Experiment(
         Optional<Boolean> raceTests,
         boolean hasSubmissions,
         WriteCoverage coverage,
+        List<String> casesWithoutRepeats,
         List<Cell> cells,
         List<Problem> warnings) {
     /** The parameter that names the one of the experiment's {@code nodes} that runs in a cell. */

@@ -129,6 +129,7 @@ final class ExperimentDocument {
                 entries.get(RACE_TESTS).flatMap(this::raceTests).or(() -> defaultRaceTests),
                 entries.get("nodes").filter(NodesReader::findsDirectories).isPresent(),
                 coverage,
+                cases.stream().filter(each -> !each.fixesSeeds()).map(Case::name).toList(),
                 SharedSeed.amongTwins(
                         cells, cell -> Optional.of(cell.resolvedNode()).filter(NodeSpec.Command.class::isInstance)),
                 problems.warnings());

@@ -24,6 +24,9 @@ import java.util.regex.Pattern;
  * {@code repeats} in the experiment would give them.
  */
 public final class FurtherRepeats {
+    /** The most repeats that a command line can ask for. */
+    public static final int HIGHEST_LIMIT = 2048;
+
     private static final String REPEAT = "repeat";
     private static final Pattern IN_ID = Pattern.compile("(?:^|,)" + REPEAT + "=([1-9]\\d{0,5})(?=[,-]|$)");
 
@@ -105,21 +108,31 @@ public final class FurtherRepeats {
         parameters.put(REPEAT, Integer.toString(number));
         // An id ends with a hash of all its parts if it had to be escaped, as for a latency of "50 ms".
         String readable = CellGroup.idWithoutRepetition(first.planned().readableId(), first.parameters());
-        List<String> parts = new ArrayList<>(Arrays.asList(readable.split(",", -1)));
-        if (first.name().isEmpty() && !plain.id().contains("=")) {
-            // The workload is the id only where nothing varies.
-            parts.clear();
-        }
+        // The workload is the id only where nothing varies.
+        boolean isWorkload = first.name().isEmpty() && !plain.id().contains("=");
+        Optional<SharedSeed> shared = first.sharedSeed()
+                .map(seed -> new SharedSeed(
+                        seed.faultOptions(),
+                        seed.twin()
+                                .map(twin -> CellGroup.idWithoutRepetition(twin, first.parameters()))
+                                .map(twin -> idOfRepeat(twin, number))));
+        return copy(
+                plain,
+                set(Cell::id).to(idOfRepeat(isWorkload ? "" : readable, number)),
+                set(Cell::parameters).to(parameters),
+                set(Cell::seed).to(Optional.empty()),
+                set(Cell::sharedSeed).to(shared));
+    }
+
+    private static String idOfRepeat(String configuration, int number) {
+        List<String> parts = new ArrayList<>(Arrays.asList(configuration.split(",", -1)));
+        parts.remove("");
         int index = 0;
         while (index < parts.size() && isBeforeRepeat(parts.get(index))) {
             index++;
         }
         parts.add(index, REPEAT + "=" + number);
-        return copy(
-                plain,
-                set(Cell::id).to(DirectoryName.of(String.join(",", parts))),
-                set(Cell::parameters).to(parameters),
-                set(Cell::seed).to(Optional.empty()));
+        return DirectoryName.of(String.join(",", parts));
     }
 
     private static boolean isBeforeRepeat(String part) {

@@ -2,6 +2,8 @@ package dev.glomers.runner.experiment;
 
 import dev.glomers.runner.experiment.NodeSetup.NodeBuild;
 import dev.glomers.runner.programs.jvm.JavaCommand;
+import dev.glomers.runner.programs.project.Project;
+import dev.glomers.runner.programs.project.Projects;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -103,6 +105,42 @@ public record NodeInGit(Cell cell, NodeSpec.Command command, NodeSetup setup, St
         return Git.ask(folder(), "rev-list", "--reverse", "--first-parent", first + ".." + last, "--").stream()
                 .flatMap(String::lines)
                 .toList();
+    }
+
+    /** Whether a commit has the node's project or its program, or else the directory in which the user's script builds it. */
+    public boolean isIn(String commit) {
+        if (setup.build().orElseThrow().hasOwnScript()) {
+            return has(commit, folder());
+        }
+        NodeSpec.Command here = new NodeSpec.Command(command.executable(), command.arguments(), Optional.of(setup));
+        List<Project> projects = here.program().isAbsolute() ? Projects.at(here.program()) : List.of();
+        if (!projects.isEmpty()) {
+            return projects.stream()
+                    .flatMap(project -> project.buildFiles().stream())
+                    .anyMatch(file -> has(commit, file));
+        }
+        boolean isInRepository = root(folder()).filter(here.mainFile()::startsWith).isPresent();
+        return !isInRepository || has(commit, here.mainFile());
+    }
+
+    private boolean has(String commit, Path file) {
+        return Git.ask(folder(), "cat-file", "-e", commit + ":./" + folder().relativize(file))
+                .isPresent();
+    }
+
+    /** Whether the working tree has exactly the files of a commit, apart from those that git ignores. */
+    public boolean hasFilesOf(String commit) {
+        Optional<String> tree = Git.ask(folder(), "rev-parse", commit + "^{tree}");
+        return tree.isPresent()
+                && tree.equals(Git.ask(folder(), "rev-parse", "HEAD^{tree}"))
+                && !Git.isDirty(folder(), true).orElse(true);
+    }
+
+    /** The cell with the node of the working tree, which the user's script builds as it would build a revision. */
+    public Cell inWorkingTree() {
+        return setup.build().orElseThrow().hasOwnScript()
+                ? cell.with(new NodeSpec.Command(command.executable(), command.arguments(), Optional.of(setup)))
+                : cell;
     }
 
     /** The cell with the node of a revision, which has the name that the user wrote. */

@@ -99,6 +99,7 @@ public final class RegressionExperiment {
                 Optional.empty(),
                 false,
                 WriteCoverage.NONE,
+                List.of(),
                 cells,
                 List.of());
     }

@@ -9,6 +9,7 @@ import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.TestRecord;
 import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.experiment.NodeSetup;
 import dev.glomers.runner.experiment.OptionOverrides;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,9 +32,13 @@ public final class EarlierTests {
                 () -> archive.runsOf(experiment).stream().limit(MAX_RUNS).toList());
     }
 
-    /** The newest record of a test with this id. */
+    /** The newest record of a test with this id. That of a revision says nothing about the working tree, nor the other way round. */
     Optional<TestRecord> recordOf(Cell cell) {
-        return folders(cell).flatMap(folder -> TestRecord.in(folder).stream()).findFirst();
+        boolean isOfWorkingTree = cell.setup().flatMap(NodeSetup::built).flatMap(NodeSetup.Built::checkout).isEmpty();
+        return folders(cell)
+                .flatMap(folder -> TestRecord.in(folder).stream())
+                .filter(record -> record.build().commit().isEmpty() == isOfWorkingTree)
+                .findFirst();
     }
 
     /** Whether the test has run with the same node. */

@@ -39,6 +39,7 @@ public final class ExperimentRun {
     private final Consumer<RunEvent> events;
     private final CellRun cellRun;
     private final Clock clock;
+    private final NodeBuilds builds;
     private final StopSwitch stopSwitch = new StopSwitch();
     private volatile boolean reportsRunningCells;
 
@@ -82,6 +83,8 @@ public final class ExperimentRun {
         // Only a search for races needs the CPU time, whose readings would slow down a run of many short tests.
         CpuAccounts cpu = new CpuAccounts(options.raceTested().isEmpty() ? () -> Duration.ZERO : ProcessCpu::total);
         this.cellRun = new CellRun(context, seed, cpu);
+        this.builds = new NodeBuilds(writer.directory(), writer::addProvenance, stopSwitch, events);
+        builds.reuse(options.known());
     }
 
     /** Also sends the listener {@link RunEvent.CellRunning} events, whose number depends on real time. */
@@ -102,44 +105,68 @@ public final class ExperimentRun {
      * @param cells those that the run does not plan belong to other shards, and are only built
      */
     public boolean execute(List<Cell> cells) {
-        End end = () -> writer.writeEnd(clock.instant());
+        End end = this::end;
         try (end) {
-            run(cells);
+            test(build(cells));
         }
-        return stopSwitch.isStopped();
+        return isStopped();
     }
 
-    private void run(List<Cell> cells) {
-        try (NodeBuilds builds = new NodeBuilds(writer.directory(), writer::addProvenance, stopSwitch, events)) {
-            builds.reuse(options().known());
-            List<Cell> virtual = new ArrayList<>();
-            List<Cell> real = new ArrayList<>();
+    /** Returns the cells with their built nodes, which exist until the {@link #end}. None if the run was stopped. */
+    public List<Cell> build(List<Cell> cells) {
+        try {
             List<Cell> built = builds.readyFor(engine, cells, fates -> fates.addTo(writer));
-            if (stopSwitch.isStopped()) {
-                // Ctrl-C also kills a build, whose failure then says nothing about the node.
-                return;
+            // Ctrl-C also kills a build, whose failure then says nothing about the node.
+            return isStopped() ? List.of() : built;
+        } catch (InterruptedException e) {
+            stopAfterInterrupt();
+            return List.of();
+        }
+    }
+
+    /** Runs and archives cells whose nodes are built. */
+    public void test(List<Cell> built) {
+        List<Cell> virtual = new ArrayList<>();
+        List<Cell> real = new ArrayList<>();
+        Set<String> planned = writer.manifest().plannedIds();
+        for (Cell cell : built) {
+            if (!planned.contains(cell.id())) {
+                records.withoutTest(cell)
+                        .writeIn(TestList.buildFolder(writer.directory(), cell.id()), writer.manifest());
+            } else if (cell.node() instanceof NodeSpec.Missing missing) {
+                skip(cell, missing);
+            } else {
+                (CellTask.isVirtual(cell, engine) ? virtual : real).add(cell);
             }
-            Set<String> planned = writer.manifest().plannedIds();
-            for (Cell cell : built) {
-                if (!planned.contains(cell.id())) {
-                    records.withoutTest(cell)
-                            .writeIn(TestList.buildFolder(writer.directory(), cell.id()), writer.manifest());
-                } else if (cell.node() instanceof NodeSpec.Missing missing) {
-                    skip(cell, missing);
-                } else {
-                    (CellTask.isVirtual(cell, engine) ? virtual : real).add(cell);
-                }
-            }
+        }
+        try {
             for (List<Cell> batch : inBatches(virtual)) {
                 new CellBatch(cellRun).run(batch);
             }
             new CellBatch(cellRun).run(real);
         } catch (InterruptedException e) {
-            if (!stopSwitch.isStopped()) {
-                stop();
-                Thread.currentThread().interrupt();
-            }
+            stopAfterInterrupt();
         }
+    }
+
+    private void stopAfterInterrupt() {
+        if (!isStopped()) {
+            stop();
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Removes the checkouts of revisions, and archives the end. */
+    public void end() {
+        try {
+            builds.close();
+        } finally {
+            writer.writeEnd(clock.instant());
+        }
+    }
+
+    public boolean isStopped() {
+        return stopSwitch.isStopped();
     }
 
     private RunOptions options() {

@@ -136,6 +136,14 @@ public sealed interface RunEvent {
         }
     }
 
+    /**
+     * The run goes on with more seeds, because its answer is still open.
+     *
+     * @param repeats how many the undecided configurations will have
+     * @param planned the tests of the whole run
+     */
+    record RepeatsAdded(int configurations, int repeats, int planned) implements RunEvent {}
+
     record RunEnded(boolean stopped, Outcome outcome, long met, long missed, long disturbed, long notRun, String report)
             implements RunEvent {
         public RunEnded(Run run, boolean stopped) {

@@ -85,6 +85,10 @@ public record RunLog(RunWriter writer, Clock clock) implements Consumer<RunEvent
                     ? "try " + cell.tries() + " was disturbed: " + outcome + "; " + cell.retryReason()
                     : "try " + cell.tries() + " failed: " + outcome + read(cell.read());
         }
+        if (event instanceof RunEvent.RepeatsAdded added) {
+            return "repeats added: %s in %s; %s tests in all"
+                    .formatted(added.repeats(), Plural.of(added.configurations(), "configuration"), added.planned());
+        }
         RunEvent.RunEnded run = (RunEvent.RunEnded) event;
         return "run %s: %s met, %s missed%s, %s not run"
                 .formatted(

@@ -35,6 +35,7 @@ final class KnownFailuresReaderTest {
                 false,
                 WriteCoverage.NONE,
                 List.of(),
+                List.of(),
                 List.of());
     }
 

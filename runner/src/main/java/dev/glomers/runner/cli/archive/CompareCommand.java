@@ -20,12 +20,16 @@ import dev.glomers.runner.cli.common.CommandErrors;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;
+import dev.glomers.runner.cli.common.Threshold;
 import dev.glomers.runner.cli.run.StoredRunRequest;
+import dev.glomers.runner.cli.run.UntilDecided;
+import dev.glomers.runner.experiment.FurtherRepeats;
 import dev.glomers.runner.report.ArchiveReport;
 import dev.glomers.runner.report.compare.ComparisonReport;
 import dev.glomers.runner.report.compare.ComparisonReport.Format;
 import dev.glomers.runner.report.compare.ComparisonScreen;
-import dev.glomers.runner.report.compare.MoreSeeds;
+import dev.glomers.runner.report.compare.RunComparison;
+import dev.glomers.runner.report.effects.ChangeRule;
 import dev.glomers.runner.support.UserError;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,8 +40,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -61,8 +64,6 @@ import picocli.CommandLine.Parameters;
                 glomers compare broadcast/RUN-1 broadcast/RUN-2 --output compare.html
                 """)
 public final class CompareCommand extends ArchiveCommand {
-    private static final Pattern SHARE = Pattern.compile("(\\d{1,6}(?:\\.\\d{1,6})?)\\s*(%?)");
-
     @Parameters(
             arity = "1..*",
             paramLabel = "RUN",
@@ -96,7 +97,7 @@ public final class CompareCommand extends ArchiveCommand {
             names = "--max-repeats",
             paramLabel = "N",
             description = "With --add-seeds, stop when the undecided configurations have this many repeats. Default: "
-                    + MoreSeeds.USUAL_LIMIT + ".")
+                    + ChangeRule.MOST_REPEATS + ".")
     private @Nullable Integer maxRepeats;
 
     @Option(
@@ -151,11 +152,11 @@ public final class CompareCommand extends ArchiveCommand {
             return ExitCode.MET;
         }
         Format wanted = format();
-        OptionalDouble limit = threshold == null ? OptionalDouble.empty() : OptionalDouble.of(share(threshold));
+        OptionalDouble limit = threshold == null ? OptionalDouble.empty() : OptionalDouble.of(Threshold.share(threshold));
         int mostRepeats = mostRepeats();
         ComparisonReport report = compare(metrics(), limit);
         if (addsSeeds) {
-            report = MoreSeeds.untilDecided(report, mostRepeats, this::addSeeds);
+            report = untilDecided(report, mostRepeats);
         }
         Terminal terminal = terminal().fitted();
         ComparisonScreen screen = new ComparisonScreen(report, terminal.columns());
@@ -180,10 +181,44 @@ public final class CompareCommand extends ArchiveCommand {
         return codeOfSeeds == ExitCode.MET && limit.isPresent() ? withoutRegression(report) : codeOfSeeds;
     }
 
-    /** Asks for the run's tests again, with more repeats of these configurations. Empty if it has not got them. */
-    private Optional<Run> addSeeds(Run run, List<CellGroup> groups, int repeats) {
+    /** Returns the comparison once its runs have got the seeds that it needs. */
+    private ComparisonReport untilDecided(ComparisonReport first, int limit) {
+        List<ArchivedRun> runs = Stream.concat(Stream.of(first.baseRun()), first.runs().stream().map(RunComparison::run))
+                .map(run -> new ArchivedRun(run.directory()))
+                .toList();
+        Supplier<ComparisonReport> report = () -> ComparisonReport.of(
+                runs.get(0).run(),
+                first.baseName(),
+                runs.stream().skip(1).map(ArchivedRun::run).toList(),
+                first.metrics(),
+                first.threshold());
+        UntilDecided.repeat(runs, () -> UntilDecided.undecidedIn(report.get()), limit);
+        return report.get();
+    }
+
+    /** A run that is opened again for each round of seeds. */
+    private final class ArchivedRun implements UntilDecided.Growing {
+        private final Path directory;
+
+        ArchivedRun(Path directory) {
+            this.directory = directory;
+        }
+
+        @Override
+        public Run run() {
+            return Archive.read(directory);
+        }
+
+        @Override
+        public boolean extend(List<CellGroup> groups, int repeats) {
+            return addSeeds(run(), groups, repeats);
+        }
+    }
+
+    /** Asks for the run's tests again, with more repeats of these configurations. False if it has not got them. */
+    private boolean addSeeds(Run run, List<CellGroup> groups, int repeats) {
         int tests =
-                groups.stream().mapToInt(it -> repeats - MoreSeeds.started(it)).sum();
+                groups.stream().mapToInt(it -> repeats - UntilDecided.seedsOf(it)).sum();
         err().println(Terminal.printable("Adding %s to %s, for %s repeats in %s"
                 .formatted(
                         Plural.of(tests, "test"),
@@ -197,10 +232,10 @@ public final class CompareCommand extends ArchiveCommand {
         Run grown = Archive.read(run.directory());
         boolean hasRun = ended == ExitCode.MET || ended == ExitCode.MISSED || ended == ExitCode.NOT_JUDGED;
         if (hasRun && !grown.equals(run)) {
-            return Optional.of(grown);
+            return true;
         }
         codeOfSeeds = hasRun ? ExitCode.ENGINE_FAILED : ended;
-        return Optional.empty();
+        return false;
     }
 
     private ExitCode complete(StoredRunRequest request) {
@@ -230,11 +265,11 @@ public final class CompareCommand extends ArchiveCommand {
 
     private int mostRepeats() {
         if (maxRepeats == null) {
-            return MoreSeeds.USUAL_LIMIT;
+            return ChangeRule.MOST_REPEATS;
         }
         UserError.require(addsSeeds, "--max-repeats", "no --add-seeds beside it", "both, or only --add-seeds");
-        boolean isInRange = maxRepeats >= 2 && maxRepeats <= MoreSeeds.HIGHEST_LIMIT;
-        UserError.require(isInRange, "--max-repeats", maxRepeats, "2 to " + MoreSeeds.HIGHEST_LIMIT);
+        boolean isInRange = maxRepeats >= 2 && maxRepeats <= FurtherRepeats.HIGHEST_LIMIT;
+        UserError.require(isInRange, "--max-repeats", maxRepeats, "2 to " + FurtherRepeats.HIGHEST_LIMIT);
         return maxRepeats;
     }
 
@@ -357,17 +392,5 @@ public final class CompareCommand extends ArchiveCommand {
                         + wanted + "\"\n    expected text, html, markdown, csv or json"
                         + (format == null ? "\n    or choose the format with --format" : ""));
         };
-    }
-
-    /** Returns 0.05 for {@code 5%} and {@code 0.05}. Rejects {@code 5}, which could mean 5 % or 500 %. */
-    private static double share(String text) {
-        Matcher form = SHARE.matcher(text.strip());
-        if (form.matches() && !form.group(2).isEmpty()) {
-            return Double.parseDouble(form.group(1)) / 100;
-        }
-        if (form.matches() && Double.parseDouble(form.group(1)) < 1) {
-            return Double.parseDouble(form.group(1));
-        }
-        throw UserError.badValue("--threshold", "\"" + text + "\"", "a fraction such as 5% or 0.05");
     }
 }

@@ -8,6 +8,7 @@ import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Mebibytes;
 import dev.glomers.runner.experiment.NodeSetup;
 import dev.glomers.runner.experiment.NodeSpec;
+import dev.glomers.runner.report.effects.ChangeRule;
 import dev.glomers.runner.run.CellTask;
 import dev.glomers.runner.run.CpuShare;
 import dev.glomers.runner.run.RunOptions;
@@ -46,6 +47,10 @@ record DryRunScreen(Terminal terminal, NewRun plan, RunOptions options, Path arc
             terminal.println(CpuShare.describe(real, engine.cores(), engine.memory()));
         }
         terminal.println("About " + Timing.show(Timing.estimate(cells, engine, jobs)) + " in all.");
+        if (plan.addsSeeds()) {
+            terminal.text("Configurations that these tests leave undecided then get more seeds, up to "
+                    + ChangeRule.MOST_REPEATS + " each. --repeats sets a fixed number.");
+        }
         MachineChecks.warn(engine, cells, archive, terminal);
         printRaceSearches(cells);
     }

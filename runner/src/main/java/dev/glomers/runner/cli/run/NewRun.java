@@ -5,6 +5,7 @@ import dev.glomers.bench.process.program.ShellSecrets;
 import dev.glomers.bench.support.Version;
 import dev.glomers.bench.support.yaml.Problem;
 import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.PlayedFaults;
 import dev.glomers.runner.archive.RunInputs;
 import dev.glomers.runner.archive.RunManifest;
@@ -63,6 +64,20 @@ record NewRun(
 
     List<Cell> cellsOfAllShards() {
         return shard == null ? cells() : chosen.supported().cells();
+    }
+
+    NewRun withCells(List<Cell> others) {
+        return new NewRun(experiment.only(others), shard, chosen, seed, label, argv, origin);
+    }
+
+    /** The same run with this many repeats of some of its configurations. */
+    NewRun withRepeats(List<CellGroup> groups, int repeats) {
+        return withCells(origin.withRepeats(cells(), groups, repeats));
+    }
+
+    /** Whether the run adds seeds until its answer is decided. A shard has too few of the results for that. */
+    boolean addsSeeds() {
+        return shard == null && !origin.growing().isEmpty();
     }
 
     ShardOption.Part part() {

@@ -11,6 +11,7 @@ import dev.glomers.bench.support.json.RecordReader;
 import dev.glomers.bench.support.json.RecordWriter;
 import dev.glomers.checkers.text.Secrets;
 import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunWriter;
@@ -24,6 +25,7 @@ import dev.glomers.runner.experiment.ExperimentReader;
 import dev.glomers.runner.experiment.FurtherRepeats;
 import dev.glomers.runner.experiment.NodeSetup;
 import dev.glomers.runner.experiment.NodeSpec;
+import dev.glomers.runner.experiment.RecordedFaults;
 import dev.glomers.runner.programs.choice.Candidates;
 import dev.glomers.runner.programs.files.UnusableNodeException;
 import dev.glomers.runner.run.NodeBuilds;
@@ -36,6 +38,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -58,9 +63,10 @@ record ResolvedTests(
      *
      * @param script that of {@code --build}, if it has run in the working tree; may be empty
      * @param built the paths of {@code --node} whose projects were built before their tests were chosen
+     * @param growing the cases that get more seeds until their comparison is decided
      */
-    record Origin(boolean hasOwnNodes, String script, List<Path> built, Optional<FaultFlags.Played> faults) {
-        static final Origin EXPERIMENT = new Origin(false, "", List.of(), Optional.empty());
+    record Origin(boolean hasOwnNodes, String script, List<Path> built, Optional<FaultFlags.Played> faults, List<String> growing) {
+        static final Origin EXPERIMENT = new Origin(false, "", List.of(), Optional.empty(), List.of());
 
         /** @param written the experiment before its nodes were replaced */
         static Origin of(NodeOption node, Experiment written, List<Cell> tests, Optional<FaultFlags.Played> faults) {
@@ -72,7 +78,32 @@ record ResolvedTests(
                     node.isGiven(),
                     hasRevisions ? "" : node.build(),
                     named.stream().map(NodeSpec.Command::executable).distinct().toList(),
-                    faults);
+                    faults,
+                    List.of());
+        }
+
+        Origin withGrowing(List<String> cases) {
+            return new Origin(hasOwnNodes, script, built, faults, cases);
+        }
+
+        /** These cells, with at least this many repeats of some of their configurations. */
+        List<Cell> withRepeats(List<Cell> cells, List<CellGroup> groups, int repeats) {
+            Set<String> ids = groups.stream().map(group -> group.first().id()).collect(Collectors.toSet());
+            return withRepeats(cells, cell -> ids.contains(cell.id()), repeats);
+        }
+
+        List<Cell> withRepeats(List<Cell> cells, Predicate<Cell> isWanted, int repeats) {
+            List<Cell> all = new FurtherRepeats(cells)
+                    .fill(cells, cells.stream().filter(isWanted).toList(), repeats);
+            if (all.size() == cells.size()) {
+                return cells;
+            }
+            Set<String> earlier = cells.stream().map(Cell::id).collect(Collectors.toSet());
+            return faults.map(played -> new RecordedFaults(Archive.read(played.run())))
+                    .map(recorded -> all.stream()
+                            .map(cell -> earlier.contains(cell.id()) ? cell : FaultFlags.withOwnFaults(cell, recorded))
+                            .toList())
+                    .orElse(all);
         }
     }
 
@@ -121,12 +152,20 @@ record ResolvedTests(
 
     /** The defaults if the run has no readable list, which {@link #readAndBuild} then says. */
     static RunOutputs outputsOf(Path run) {
+        return part(run, "outputs", RunOutputs.class).orElse(RunOutputs.DEFAULT);
+    }
+
+    /** See {@link Origin#growing}. */
+    static List<String> growingCasesOf(Path run) {
+        return part(run, "origin", Origin.class).map(Origin::growing).orElse(List.of());
+    }
+
+    private static <T extends Record> Optional<T> part(Path run, String key, Class<T> type) {
         try {
             return Archive.resolvedTests(run)
-                    .map(text -> RecordReader.read(Json.parse(text).path("outputs"), RunOutputs.class))
-                    .orElse(RunOutputs.DEFAULT);
+                    .map(text -> RecordReader.read(Json.parse(text).path(key), type));
         } catch (JacksonException | JsonMistake e) {
-            return RunOutputs.DEFAULT;
+            return Optional.empty();
         }
     }
 

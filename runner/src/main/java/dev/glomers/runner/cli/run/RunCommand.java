@@ -21,6 +21,7 @@ import dev.glomers.runner.cli.selection.NodeDirectory;
 import dev.glomers.runner.cli.selection.NodeOption;
 import dev.glomers.runner.cli.summary.ExperimentHistory;
 import dev.glomers.runner.experiment.Experiment;
+import dev.glomers.runner.programs.build.BuildSteps;
 import dev.glomers.runner.run.NodeBuilds;
 import dev.glomers.runner.run.RunOptions;
 import dev.glomers.runner.support.UserError;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,12 +46,17 @@ import picocli.CommandLine.Option;
                 is a configuration. A run tests each of them, and grades each test by its expectations. See
                 docs/experiments.md.
 
+                If the experiment names a comparison in `report` and gives no `repeats`, the run adds seeds until that
+                comparison is decided. With --against, it compares your working tree with a commit. The exit code is then
+                1 for a regression or a new failure, and 4 if a change beyond the threshold is undecided.
+
                 Ctrl-C stops the run and kills the running tests. The report then covers the finished tests, and
                 the same command continues the run.
                 """, footer = """
                 glomers run gossip-glomers --node ./my-node --only 3
                 glomers run gossip-glomers --node ./my-node --only 3e --topology tree4
                 glomers run my-experiment.yaml --junit results.xml
+                glomers run perf.yaml --against origin/main --threshold 10%%
                 glomers run --resume my-experiment/RUN-ID --repeats 10
                 """)
 public final class RunCommand extends ArchiveCommand {
@@ -60,6 +67,10 @@ public final class RunCommand extends ArchiveCommand {
     /** These name one run, or one file that each run of a range would overwrite. */
     private static final List<String> FLAGS_OF_ONE_RUN =
             List.of("--resume", "--junit", "--summary", "--shard", "--log-format");
+
+    /** These would give the two sides of a gate different tests, or describe only one of them. */
+    private static final List<String> FLAGS_WITHOUT_GATE =
+            List.of("--resume", "--revision", "--shard", "--failed", "--fail-fast", "--log-format");
 
     private static final int SHORT_HASH = 7;
 
@@ -86,6 +97,9 @@ public final class RunCommand extends ArchiveCommand {
 
     @Mixin
     private ResumeOption resume = new ResumeOption();
+
+    @Mixin
+    private GateOption gate = new GateOption();
 
     @Mixin
     private FreshOption fresh = new FreshOption();
@@ -139,6 +153,7 @@ public final class RunCommand extends ArchiveCommand {
     protected ExitCode run() throws InterruptedException {
         choice.check();
         ci.check();
+        gate.check();
         UserError.require(
                 !fresh.isGiven() || !resume.isGiven(), "--fresh", "--resume beside it", "one of them, or none");
         if (!experimentArgument.isGiven() && resume.name().isPresent()) {
@@ -148,11 +163,24 @@ public final class RunCommand extends ArchiveCommand {
     }
 
     private ExitCode runExperiment() {
-        choice.range().ifPresent(this::refuseFlagsOfOneRun);
-        RunPlan plan = chooseTests(flags.options().reusing(fresh.in(archive.open())));
+        choice.range()
+                .ifPresent(range -> refuse(
+                        FLAGS_OF_ONE_RUN,
+                        "the range " + range + ", which makes several runs\n    remove this flag, or name a single revision"));
+        if (gate.isGiven()) {
+            refuse(FLAGS_WITHOUT_GATE, GateOption.AGAINST + " beside it\n    remove one of them");
+            if (System.getenv(BuildSteps.VARIABLE) != null) {
+                terminal().text("Glomers has started this build, so the gate does not run in it.");
+                return ExitCode.MET;
+            }
+        }
+        RunPlan plan = chooseTests(flags.options().reusing(fresh.in(archive.open())), gate.isGiven());
         if (plan.tests().cells().isEmpty()) {
             return withoutTests(
                     plan, "Nothing failed when these tests last ran with this node. Without --failed, all run.");
+        }
+        if (gate.isGiven()) {
+            return runGate(plan);
         }
         if (choice.range().isPresent()) {
             return runEachCommit(plan, choice.range().get());
@@ -162,10 +190,30 @@ public final class RunCommand extends ArchiveCommand {
         return shards.exitCode(runTests(atRevision, ProcessArguments.get(), RunView.of(this, terminal(), outputs())));
     }
 
+    private ExitCode runGate(RunPlan plan) {
+        RunView view = RunView.of(this, terminal(), outputs());
+        List<String> argv = GateOption.removedFrom(ProcessArguments.get());
+        BaseRevision base =
+                BaseRevision.of(gate.revision(), plan.tests().cells(), node.build()).orElse(null);
+        if (base == null) {
+            terminal().text("No commit has your node yet, so its tests run without a comparison.");
+            return runTests(chooseTests(plan.options(), false), argv, view);
+        }
+        if (base.isUnchanged() && !isDryRun && !fresh.isGiven()) {
+            return new Gate(base, gate.threshold(), archive.open(), view).passUnchanged(plan.tests().name());
+        }
+        if (isDryRun) {
+            terminal().text("These tests run with your working tree, and with " + base.describe() + ".");
+        }
+        RunPlan head = plan.with(base.testsInWorkingTree());
+        return withEngine(head, argv, view, planned -> new Gate(base.only(planned.cells()), gate.threshold(), archive.open(), view)
+                .judge(planned, head.options()));
+    }
+
     /** Reads the experiment, and applies the flags to it. To find the programs of a directory, this builds them. */
-    private RunPlan chooseTests(RunOptions options) {
+    private RunPlan chooseTests(RunOptions options, boolean isGate) {
         OverrideFlags overrides = OverrideFlags.of(spec(), choice.isQuick());
-        if (choice.revision().isEmpty() && !isDryRun) {
+        if (choice.revision().isEmpty() && !isGate && !isDryRun) {
             NodeBuilds builds = newBuilds(message -> err().println(Terminal.multiline(message)));
             builds.reuse(options.known());
             node.buildWith(builds);
@@ -173,12 +221,24 @@ public final class RunCommand extends ArchiveCommand {
         Experiment written = experimentArgument.read(this, node);
         node.beforeProbes(programs -> engineChoice.handOverBeforeProbes(written, archive.folder(), programs));
         ChosenNodes nodes = node.choose(written, selection, NodeDirectory.printer(terminal()));
-        Experiment chosen = choice.of(nodes.own().experiment(), selection, overrides, archive);
-        return new RunPlan(written, faults.applyTo(chosen, archive, spec()), nodes, overrides, options);
+        Experiment chosen = choice.of(nodes.own().experiment(), selection, overrides, archive, isGate);
+        List<String> growing = choice.growingCases(chosen, selection, isGate);
+        return new RunPlan(written, faults.applyTo(chosen, archive, spec()), growing, nodes, overrides, options);
     }
 
-    /** Chooses the engine and this shard's tests, and then runs those of them that have no result. */
+    /** Runs those of this shard's tests that have no result. */
     private ExitCode runTests(RunPlan plan, List<String> argv, RunView view) {
+        return withEngine(plan, argv, view, planned -> {
+            try (RunSession session = new RunSession(planned, plan.options(), archive.open(), view)) {
+                RunWriter writer = session.open(runToResume(session, plan.options()));
+                plan.nodes().archiveIn(writer);
+                return session.complete(writer);
+            }
+        });
+    }
+
+    /** Chooses the engine and this shard's tests, and announces them. A dry run ends there. */
+    private ExitCode withEngine(RunPlan plan, List<String> argv, RunView view, Function<NewRun, ExitCode> work) {
         try (EngineChoice.Chosen chosen = chooseEngine(plan.tests(), view.terminal())) {
             if (chosen.supported().cells().isEmpty()) {
                 return withoutTests(plan, "Nothing to run on " + chosen.describe());
@@ -190,17 +250,10 @@ public final class RunCommand extends ArchiveCommand {
             }
             flags.check(part.cells(), chosen.engine());
             ResolvedTests.Origin origin =
-                    ResolvedTests.Origin.of(node, plan.written(), supported.cells(), faults.played());
+                    ResolvedTests.Origin.of(node, plan.written(), supported.cells(), faults.played()).withGrowing(plan.growing());
             NewRun planned = new NewRun(supported.only(part.cells()), part.shard(), chosen, seed, label, argv, origin);
             announce(plan, planned, view);
-            if (isDryRun) {
-                return ExitCode.MET;
-            }
-            try (RunSession session = new RunSession(planned, plan.options(), archive.open(), view)) {
-                RunWriter writer = session.open(runToResume(session, plan.options()));
-                plan.nodes().archiveIn(writer);
-                return session.complete(writer);
-            }
+            return isDryRun ? ExitCode.MET : work.apply(planned);
         }
     }
 
@@ -236,15 +289,15 @@ public final class RunCommand extends ArchiveCommand {
         }
     }
 
-    private void refuseFlagsOfOneRun(String range) {
-        for (String flag : FLAGS_OF_ONE_RUN) {
+    /** @param found what rules these flags out, with the fix */
+    private void refuse(List<String> unfit, String found) {
+        for (String flag : unfit) {
             // Picocli does not list an option that consumes its own parameters.
             boolean isGiven = flag.equals("--resume")
                     ? resume.isGiven()
                     : spec().commandLine().getParseResult().hasMatchedOption(flag);
             if (isGiven) {
-                throw new UserError(flag + ": found the range " + range
-                        + ", which makes several runs\n    remove this flag, or name a single revision");
+                throw new UserError(flag + ": found " + found);
             }
         }
     }

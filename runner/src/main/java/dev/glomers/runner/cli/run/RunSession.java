@@ -1,37 +1,34 @@
 package dev.glomers.runner.cli.run;
 
+import static dev.glomers.bench.support.Copy.copy;
+import static dev.glomers.bench.support.Copy.set;
+
 import dev.glomers.checkers.Lazy;
 import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.ProgramFates;
 import dev.glomers.runner.archive.RecordChanges;
-import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunWriter;
 import dev.glomers.runner.archive.TestList;
 import dev.glomers.runner.cli.common.ArchiveCommand;
 import dev.glomers.runner.cli.common.ExitCode;
 import dev.glomers.runner.cli.common.ShutdownGuard;
-import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
-import dev.glomers.runner.report.ArchiveReport;
-import dev.glomers.runner.report.Reports;
-import dev.glomers.runner.run.ExperimentRun;
+import dev.glomers.runner.report.effects.ChangeRule;
 import dev.glomers.runner.run.NodeBuilds;
 import dev.glomers.runner.run.Provenance;
-import dev.glomers.runner.run.RunEvent;
-import dev.glomers.runner.run.RunLog;
 import dev.glomers.runner.run.RunOptions;
 import dev.glomers.runner.run.RunRecords;
 import dev.glomers.runner.support.UserError;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +36,9 @@ import org.jspecify.annotations.Nullable;
  * that goes on, or a known result of another run. Both count only while their records are complete and unchanged.
  */
 final class RunSession implements AutoCloseable {
+    /** The tests that the command asks for. A run that has added seeds to them keeps these when it is resumed. */
     private final NewRun planned;
+
     private final RunOptions options;
     private final Archive archive;
     private final RunView view;
@@ -68,7 +67,33 @@ final class RunSession implements AutoCloseable {
 
     /** What keeps an archived run from having these tests, as far as that shows without a build. */
     RecordChanges changesOfList(Path run, boolean mayGrow) {
-        return list.get().changesSince(run, Archive.manifest(run), manifest, mayGrow);
+        return list.get().changesSince(run, Archive.manifest(run), manifestFor(run), mayGrow);
+    }
+
+    private RunManifest manifestFor(Path run) {
+        List<RunManifest.PlannedCell> plan =
+                plannedFor(run).cells().stream().map(Cell::planned).toList();
+        return copy(manifest, set(RunManifest::plan).to(plan));
+    }
+
+    private NewRun plannedFor(Path run) {
+        return planned.withCells(withAddedSeeds(run, planned.cells()));
+    }
+
+    /** These cells, and the seeds that an archived run has added to them on its own. */
+    private List<Cell> withAddedSeeds(Path run, List<Cell> cells) {
+        if (!planned.addsSeeds() || !ResolvedTests.growingCasesOf(run).equals(planned.origin().growing())) {
+            return cells;
+        }
+        List<Cell> all = cells;
+        var configurations = CellGroup.by(
+                Archive.manifest(run).plan(), test -> CellGroup.idWithoutRepetition(test.readableId(), test.parameters()));
+        for (var alike : CellGroup.by(configurations.values(), List::size).entrySet()) {
+            Set<String> ids =
+                    alike.getValue().stream().map(tests -> tests.get(0).id()).collect(Collectors.toSet());
+            all = planned.origin().withRepeats(all, cell -> ids.contains(cell.id()), alike.getKey());
+        }
+        return all;
     }
 
     /**
@@ -79,12 +104,12 @@ final class RunSession implements AutoCloseable {
         RecordChanges changes = changesOfList(run, mayGrow);
         if (!changes.isEmpty()
                 || Archive.isBeingWritten(run)
-                || finishedIn(run, planned.cells()).isEmpty()) {
+                || finishedIn(run, plannedFor(run).cells()).isEmpty()) {
             return changes;
         }
         RunRecords records =
                 new RunRecords(run, Archive.manifest(run), planned.chosen().engine(), options);
-        return records.changes(finishedIn(run, builtCells()));
+        return records.changes(finishedIn(run, withAddedSeeds(run, builtCells())));
     }
 
     private static List<Cell> finishedIn(Path run, List<Cell> cells) {
@@ -120,56 +145,38 @@ final class RunSession implements AutoCloseable {
     }
 
     private RunWriter resume(Path run) {
-        RunWriter writer =
-                RunWriter.extend(run, manifest.plan(), new RunManifest.Resumption(manifest.start(), manifest.argv()));
-        ResolvedTests.of(planned, options, view.outputs()).writeIn(writer);
-        long finished = manifest.plannedIds().stream().filter(writer::isWritten).count();
+        NewRun whole = plannedFor(run);
+        List<RunManifest.PlannedCell> plan = manifestFor(run).plan();
+        RunWriter writer = RunWriter.extend(run, plan, new RunManifest.Resumption(manifest.start(), manifest.argv()));
+        ResolvedTests.of(whole, options, view.outputs()).writeIn(writer);
+        long finished = writer.manifest().plannedIds().stream().filter(writer::isWritten).count();
         view.terminal()
                 .text("Resuming %s: %s of %s tests are finished"
-                        .formatted(writer.directory(), finished, manifest.plan().size()));
+                        .formatted(writer.directory(), finished, plan.size()));
         return writer;
     }
 
-    /** Gives each test that the run lacks its known result, or else runs it. Then writes the reports, and closes the run. */
+    /**
+     * Gives each test that the run lacks its known result, or else runs it, and adds seeds until the answer is decided. Then writes
+     * the reports, and closes the run.
+     */
     ExitCode complete(RunWriter writer) {
-        Set<String> own = manifest.plannedIds();
-        List<Cell> open = Objects.requireNonNullElseGet(built, planned::cellsToBuild).stream()
-                .filter(cell -> !own.contains(cell.id()) || !writer.isWritten(cell.id()))
-                .toList();
-        List<Cell> left = open.stream().filter(cell -> own.contains(cell.id())).toList();
-        Engine engine = planned.chosen().engine();
-        ProgressOption.Progress progress = view.progress(left, engine, options.jobs());
-        Consumer<RunEvent> events = new RunLog(writer, Clock.systemUTC()).andThen(progress);
-        ExperimentRun run = new ExperimentRun(engine, writer, planned.seed(), options, events, Clock.systemUTC());
-        run.reportRunningCells();
-        Runnable stop = () -> {
-            view.stop();
-            run.stop();
-        };
-        return ShutdownGuard.during(stop, () -> {
-            try {
-                events.accept(new RunEvent.RunBegan(writer.manifest(), writer.directory(), own.size() - left.size()));
-                boolean isStopped;
-                try (progress) {
-                    isStopped = run.execute(open);
+        OpenRun run = new OpenRun(plannedFor(writer.directory()), options, writer, view);
+        OpenQuestion question = new OpenQuestion(planned.origin().growing());
+        return ShutdownGuard.during(run::stop, () -> {
+            try (run) {
+                run.begin(withAddedSeeds(writer.directory(), Objects.requireNonNullElseGet(built, planned::cellsToBuild)));
+                if (planned.addsSeeds()) {
+                    UntilDecided.repeat(List.of(run), () -> question.undecidedIn(run.run()), ChangeRule.MOST_REPEATS);
                 }
-                return report(Archive.read(writer.directory()), events, isStopped);
+                OpenRun.Reported ended = run.finish(archive);
+                view.showEnd(ended, options, question.outcomeOf(ended.run()));
+                return ExitCode.of(ended.run());
             } catch (RuntimeException e) {
                 writer.log(Instant.now(), "run failed: " + e.getMessage());
                 return view.showFailure(e, writer);
-            } finally {
-                writer.release();
             }
         });
-    }
-
-    private ExitCode report(Run run, Consumer<RunEvent> events, boolean isStopped) {
-        Path report = Reports.write(run);
-        view.writeForCi(run);
-        Path index = ArchiveReport.update(archive);
-        events.accept(new RunEvent.RunEnded(run, isStopped));
-        view.showEnd(run, options, report, index);
-        return ExitCode.of(run);
     }
 
     @Override

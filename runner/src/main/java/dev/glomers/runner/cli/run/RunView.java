@@ -16,7 +16,6 @@ import dev.glomers.runner.run.RunOptions;
 import dev.glomers.runner.run.Timing;
 import java.io.PrintWriter;
 import java.io.Writer;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,6 +44,11 @@ record RunView(
 
     static RunView quiet(GlomersCommand command, RunOutputs outputs) {
         return new RunView(unseen(), command.out(), command.err(), outputs, true, new QuickShrink());
+    }
+
+    /** Shows only the builds and the progress. */
+    RunView withoutEnd() {
+        return new RunView(terminal, out, err, outputs, true, shrink);
     }
 
     static Terminal unseen() {
@@ -90,10 +94,12 @@ record RunView(
         return exitCode;
     }
 
-    void showEnd(Run run, RunOptions options, Path report, Path index) {
+    /** @param seeds says how many Glomers has chosen */
+    void showEnd(OpenRun.Reported ended, RunOptions options, Optional<String> seeds) {
         if (isQuiet || outputs.isJson()) {
             return;
         }
+        Run run = ended.run();
         RunScreen screen = new RunScreen(terminal, run);
         if (isVerbose()) {
             screen.printVerbose();
@@ -106,9 +112,10 @@ record RunView(
         if (options.runsTwice()) {
             screen.printSecondRuns();
         }
-        terminal.println("Report: " + report);
+        seeds.ifPresent(terminal::text);
+        terminal.println("Report: " + ended.report());
         if (isVerbose()) {
-            terminal.println("All runs: " + index);
+            terminal.println("All runs: " + ended.index());
         }
         screen.printNextStep();
     }

@@ -15,8 +15,6 @@ import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.machine.EngineChoice;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Experiment;
-import dev.glomers.runner.experiment.FurtherRepeats;
-import dev.glomers.runner.experiment.RecordedFaults;
 import dev.glomers.runner.run.NodeBuilds;
 import dev.glomers.runner.run.RunOptions;
 import dev.glomers.runner.run.identity.KnownResults;
@@ -26,7 +24,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * Asks for the stored tests of a run again, and perhaps for more repeats of them.
@@ -78,8 +75,11 @@ public record StoredRunRequest(Path run, int repeats, Predicate<Cell> growing) {
             throw new Refusal(String.valueOf(e.getMessage()), Optional.empty());
         }
         ResolvedTests resolved = stored.resolved();
+        // Whoever asks for a number of repeats wants no others.
+        ResolvedTests.Origin origin =
+                repeats > 1 ? resolved.origin().withGrowing(List.of()) : resolved.origin();
         Experiment all =
-                stored.experiment().only(withRepeats(stored.experiment().cells(), resolved.origin()));
+                stored.experiment().only(origin.withRepeats(stored.experiment().cells(), growing, repeats));
         try (EngineChoice.Chosen chosen = EngineChoice.of(resolved.engine(), command.spec())
                 .choose(all, archive.folder(), StoreDetail.FEW_IF_VALID)) {
             Set<String> ofShard = manifest.plannedIds();
@@ -87,7 +87,7 @@ public record StoredRunRequest(Path run, int repeats, Predicate<Cell> growing) {
                     .filter(cell -> manifest.shard() == null || ofShard.contains(cell.id()))
                     .toList());
             NewRun planned = new NewRun(
-                    own, manifest.shard(), chosen, manifest.seed(), "", ProcessArguments.get(), resolved.origin());
+                    own, manifest.shard(), chosen, manifest.seed(), "", ProcessArguments.get(), origin);
             view.terminal().text(planned.part().describe(chosen));
             try (RunSession session =
                     new RunSession(planned, resolved.options().addedTo(options).reusing(known), archive, view)) {
@@ -98,20 +98,5 @@ public record StoredRunRequest(Path run, int repeats, Predicate<Cell> growing) {
                 return session.complete(session.open(Optional.of(run)));
             }
         }
-    }
-
-    private List<Cell> withRepeats(List<Cell> stored, ResolvedTests.Origin origin) {
-        List<Cell> all = new FurtherRepeats(stored)
-                .fill(stored, stored.stream().filter(growing).toList(), repeats);
-        if (all.size() == stored.size()) {
-            return stored;
-        }
-        Set<String> earlier = stored.stream().map(Cell::id).collect(Collectors.toSet());
-        return origin.faults()
-                .map(played -> new RecordedFaults(Archive.read(played.run())))
-                .map(faults -> all.stream()
-                        .map(cell -> earlier.contains(cell.id()) ? cell : FaultFlags.withOwnFaults(cell, faults))
-                        .toList())
-                .orElse(all);
     }
 }

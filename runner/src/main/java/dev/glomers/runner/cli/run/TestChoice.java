@@ -1,5 +1,7 @@
 package dev.glomers.runner.cli.run;
 
+import dev.glomers.runner.archive.CellGroup;
+import dev.glomers.runner.archive.ReportChoice;
 import dev.glomers.runner.cli.common.ArchiveOption;
 import dev.glomers.runner.cli.selection.CellSelection;
 import dev.glomers.runner.experiment.Cell;
@@ -7,7 +9,7 @@ import dev.glomers.runner.experiment.Experiment;
 import dev.glomers.runner.experiment.FurtherRepeats;
 import dev.glomers.runner.experiment.Git;
 import dev.glomers.runner.experiment.NodeInGit;
-import dev.glomers.runner.report.compare.MoreSeeds;
+import dev.glomers.runner.report.effects.ChangeRule;
 import dev.glomers.runner.run.EarlierTests;
 import dev.glomers.runner.search.bisect.Revisions;
 import dev.glomers.runner.support.UserError;
@@ -41,7 +43,7 @@ final class TestChoice {
             paramLabel = "N",
             description = "Run each combination of parameters with at least this many seeds, so that a comparison"
                     + " can tell a change from chance. With --resume, add the missing repeats to that run."
-                    + " Default: as the experiment says.")
+                    + " Default: as the experiment says, or as many as the comparison in its `report` needs.")
     private @Nullable Integer repeats;
 
     @Option(
@@ -59,10 +61,10 @@ final class TestChoice {
 
     void check() {
         UserError.require(
-                repeats() > 0 && repeats() <= MoreSeeds.HIGHEST_LIMIT,
+                repeats() > 0 && repeats() <= FurtherRepeats.HIGHEST_LIMIT,
                 "--repeats",
                 repeats,
-                "1 to " + MoreSeeds.HIGHEST_LIMIT);
+                "1 to " + FurtherRepeats.HIGHEST_LIMIT);
     }
 
     /** The number of repeats that each configuration should at least have. */
@@ -88,13 +90,41 @@ final class TestChoice {
     }
 
     /** The selected tests with their repeats and options, before they get a revision. */
-    Experiment of(Experiment all, CellSelection selection, OverrideFlags overrides, ArchiveOption archive) {
+    Experiment of(Experiment all, CellSelection selection, OverrideFlags overrides, ArchiveOption archive, boolean isGate) {
         List<Cell> selected = selection.of(all);
+        FurtherRepeats further = new FurtherRepeats(all.cells());
         if (repeats != null) {
-            selected = new FurtherRepeats(all.cells()).fill(selected, selected, repeats);
+            selected = further.fill(selected, selected, repeats);
+        } else {
+            List<Cell> growing = ofCases(openCases(all.only(selected), selection, isGate), selected);
+            // A test may have failed with any of the seeds that an earlier run has added.
+            selected = further.fill(
+                    selected, growing, onlyFailed ? ChangeRule.MOST_REPEATS : ChangeRule.FEWEST_REPEATS);
         }
         Experiment changed = overrides.applyTo(all.only(selected));
         return onlyFailed ? changed.only(failed(changed, selected, archive)) : changed;
+    }
+
+    /** The cases of the chosen tests that get more seeds until their comparison is decided. */
+    List<String> growingCases(Experiment chosen, CellSelection selection, boolean isGate) {
+        return onlyFailed ? List.of() : openCases(chosen, selection, isGate);
+    }
+
+    /** A gate compares each configuration with its base. Any other run compares what the key {@code report} names. */
+    private List<String> openCases(Experiment chosen, CellSelection selection, boolean isGate) {
+        if (repeats != null || selection.namesTests()) {
+            return List.of();
+        }
+        List<Cell> compared = ofCases(chosen.casesWithoutRepeats(), chosen.cells()).stream()
+                .filter(cell -> isGate || !cell.report().equals(ReportChoice.NONE))
+                .toList();
+        boolean hasRivals = isGate
+                || CellGroup.by(compared, cell -> List.of(cell.name(), cell.withoutRepetition().parameters())).size() > 1;
+        return hasRivals ? compared.stream().map(Cell::name).distinct().toList() : List.of();
+    }
+
+    private static List<Cell> ofCases(List<String> cases, List<Cell> cells) {
+        return cells.stream().filter(cell -> cases.contains(cell.name())).toList();
     }
 
     /** A later pass ends a failure if it had the options of this command line, or those of the experiment. */

@@ -47,6 +47,9 @@ final class TextProgress implements ProgressOption.Progress {
     /** Those that have been named as the reason why a test runs again. */
     private final Set<String> changes = new HashSet<>();
 
+    /** Says why the run goes on after its first tests. */
+    private String round = "";
+
     private int done;
     private int missed;
 
@@ -95,6 +98,8 @@ final class TextProgress implements ProgressOption.Progress {
             list(search.shown(), "valid so far; a search for races follows");
             detail("%s: valid so far, in %s. Searching for races can still fail it."
                     .formatted(search.shown(), Timing.show(search.durationS())));
+        } else if (event instanceof RunEvent.RepeatsAdded added) {
+            round = added.repeats() + " seeds for " + Plural.of(added.configurations(), "undecided configuration") + ": ";
         } else if (event instanceof CellEnded test) {
             ended(test);
         }
@@ -167,7 +172,7 @@ final class TextProgress implements ProgressOption.Progress {
     synchronized String status() {
         int filled = BAR_COLUMNS * done / Math.max(1, left.tests());
         String bar = "│" + "█".repeat(filled) + " ".repeat(BAR_COLUMNS - filled) + "│ ";
-        return (terminal.isInteractive() ? bar : "") + done + "/" + Plural.of(left.tests(), "test")
+        return (terminal.isInteractive() ? bar : "") + round + done + "/" + Plural.of(left.tests(), "test")
                 + (missed == 0 ? "" : ", " + missed + " failed")
                 + TimeLeft.clause(left.after(elapsed.get()))
                 + running.values().stream().findFirst().map("; "::concat).orElse("");

@@ -39,7 +39,7 @@ public final class CellSelection {
     /** The picked cells; all cells if neither option is given. */
     public List<Cell> of(Experiment experiment) {
         List<Cell> cells = new ArrayList<>(experiment.cells());
-        // A report names the repeats that --repeats or --add-seeds have added, so they can be selected, too.
+        // A report names the repeats that a run has added to those of its experiment, so they can be selected, too.
         FurtherRepeats further = new FurtherRepeats(experiment.cells());
         ids.forEach(id -> further.find(id).filter(cell -> !cells.contains(cell)).ifPresent(cells::add));
         List<String> known =
@@ -105,6 +105,11 @@ public final class CellSelection {
 
     public boolean isGiven() {
         return !patterns.isEmpty() || !ids.isEmpty();
+    }
+
+    /** Whether single tests are picked, and not configurations with all their seeds. */
+    public boolean namesTests() {
+        return !ids.isEmpty();
     }
 
     public boolean picks(Cell cell) {

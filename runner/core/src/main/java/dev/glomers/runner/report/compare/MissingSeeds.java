@@ -6,6 +6,7 @@ import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.RunInputs;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunRequest;
+import dev.glomers.runner.report.effects.ChangeRule;
 import dev.glomers.runner.report.effects.ReportedMetrics;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -24,13 +25,12 @@ record MissingSeeds(String text, List<String> command) {
     static final MissingSeeds NONE = new MissingSeeds("", List.of());
 
     private static final String HASH = "-sha256";
-    private static final String RUN_AGAIN = " To decide, run both versions again with more --repeats.";
 
     static MissingSeeds of(RunComparison run, List<Metric> metrics) {
         Optional<Integer> repeats = run.undecidedCells().stream()
-                .map(cell -> Math.min(MoreSeeds.started(cell.base()), MoreSeeds.started(cell.other())))
+                .map(cell -> Math.min(cell.base().cells().size(), cell.other().cells().size()))
                 .min(Integer::compare);
-        if (repeats.isEmpty() || repeats.get() >= MoreSeeds.HIGHEST_LIMIT) {
+        if (repeats.isEmpty() || repeats.get() >= ChangeRule.MOST_REPEATS) {
             return NONE;
         }
         RunManifest base = run.base().manifest();
@@ -47,25 +47,18 @@ record MissingSeeds(String text, List<String> command) {
                 run.base().directory().toString(),
                 run.run().directory().toString(),
                 "--add-seeds"));
-        int limit = MoreSeeds.USUAL_LIMIT;
-        while (limit <= repeats.get()) {
-            limit *= 4;
-        }
-        if (limit != MoreSeeds.USUAL_LIMIT) {
-            command.addAll(List.of("--max-repeats", Integer.toString(limit)));
-        }
         run.criteria().threshold().ifPresent(share -> command.addAll(List.of("--threshold", percent(share))));
         if (!metrics.equals(ReportedMetrics.withKey(List.of(run.base(), run.run())))) {
             command.addAll(
                     List.of("--metric", metrics.stream().map(Metric::label).collect(joining(","))));
         }
-        return new MissingSeeds("To add up to " + limit + " repeats:", command);
+        return new MissingSeeds("To add up to " + ChangeRule.MOST_REPEATS + " repeats:", command);
     }
 
     /** False if the base already has more repeats than the run in some group, as a baseline for CI may. */
     private static boolean needsBoth(RunComparison run) {
         return run.undecidedCells().stream()
-                .allMatch(cell -> MoreSeeds.started(cell.base()) <= MoreSeeds.started(cell.other()));
+                .allMatch(cell -> cell.base().cells().size() <= cell.other().cells().size());
     }
 
     /** A program that had the same path in both runs, but another content, so that one of its versions is gone. */
@@ -90,12 +83,11 @@ record MissingSeeds(String text, List<String> command) {
 
     private static String afterReplacement(RunManifest base, String program) {
         String commit = base.provenance().getOrDefault(program + "-commit", "");
-        String revision = commit.matches("[0-9a-f]{40}")
-                ? " With --revision " + commit.substring(0, 12) + ", glomers run takes the base's version from git."
-                : "";
+        String advice = commit.matches("[0-9a-f]{40}")
+                ? "run the experiment with --against " + commit.substring(0, 12) + ", which takes the base from git."
+                : "run both versions again with more --repeats.";
         String what = program.endsWith("-jar") ? "Glomers itself" : "the " + program;
-        return "Seeds can't be added to both runs, because " + what + " was replaced between them." + RUN_AGAIN
-                + revision;
+        return "Seeds can't be added to both runs, because " + what + " was replaced between them. To decide, " + advice;
     }
 
     private static String percent(double share) {

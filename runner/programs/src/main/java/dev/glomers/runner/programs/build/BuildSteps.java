@@ -27,6 +27,9 @@ import java.util.stream.Collectors;
 
 /** The steps that build one node. They share a log, and each is announced to the owner. */
 public final class BuildSteps {
+    /** Each build has this variable, by which a Glomers that the build starts knows that another one is waiting for it. */
+    public static final String VARIABLE = "GLOMERS_BUILDS";
+
     private final BuildRequest request;
     private final boolean hasScript;
     private final BuildLog log;
@@ -262,6 +265,7 @@ public final class BuildSteps {
         words.addAll(List.of("/bin/sh", "-c", prefix + command));
         ProcessBuilder shell = new ProcessBuilder(words).directory(directory.toFile());
         shell.environment().putAll(request.settings().environment());
+        shell.environment().put(VARIABLE, "true");
         return log.run(shell, command, request.limit(), owner);
     }
 

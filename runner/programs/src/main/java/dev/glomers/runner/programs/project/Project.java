@@ -152,6 +152,11 @@ public record Project(BuildTool tool, Path root, Path named, BuildSettings setti
                 .orElse("");
     }
 
+    /** The files of which one makes its root a project. */
+    public List<Path> buildFiles() {
+        return tool.buildFiles().stream().map(root::resolve).toList();
+    }
+
     /** A file of this build. */
     public Path file(String name) {
         return output.resolve(name);
