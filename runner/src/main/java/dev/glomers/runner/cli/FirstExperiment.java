@@ -70,8 +70,24 @@ record FirstExperiment(Path directory) {
                 # matrix: {node-count: [3, 5], latency: [10ms, 100ms]}
                 # repeats: 3
                 """.formatted(
-                        challenges.size() == 1 ? challenges.get(0) : "[" + String.join(", ", challenges) + "]",
+                        oneOrList(challenges),
                         isPath ? scalar(explicit(relative(Path.of(node.get(0))))) : "{command: " + command(node) + "}");
+    }
+
+    /** For a {@link StarterProject}. The key {@code node} is missing, since the project does not exist yet. */
+    static String ofStarter(List<String> challenges) {
+        return """
+                # The challenge supplies the workload, the options and the limits.
+                challenge: %s
+                # The node has only one thread. If you add more, remove the next line to search for races.
+                race-tests: false
+                # To vary the challenge, remove the # from the next line.
+                # matrix: {node-count: [3, 5], latency: [10ms, 100ms]}
+                """.formatted(oneOrList(challenges));
+    }
+
+    private static String oneOrList(List<String> words) {
+        return words.size() == 1 ? words.get(0) : "[" + String.join(", ", words) + "]";
     }
 
     /** A relative path that cannot be taken for the name of a program. */

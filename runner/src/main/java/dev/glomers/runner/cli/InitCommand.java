@@ -1,6 +1,7 @@
 package dev.glomers.runner.cli;
 
 import dev.glomers.bench.input.compose.DefaultFiles;
+import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.support.ShellWords;
 import dev.glomers.bench.support.yaml.Problem;
 import dev.glomers.bench.support.yaml.Problems;
@@ -38,7 +39,8 @@ import picocli.CommandLine.Parameters;
         Write a first experiment for a challenge, a node or a service.
 
         With a challenge such as 3e, the experiment has its workload, options and limits, and tests your --node or else the
-        project in this directory.
+        project in this directory. In an empty directory, this also writes a Maven project with a first node, whose
+        `mvn verify` fails if a change makes the node worse.
 
         Without an argument, the experiment is for the Compose files that `docker compose` takes in this directory. It
         leaves out the services that cannot be simulated, and says which.
@@ -47,6 +49,7 @@ import picocli.CommandLine.Parameters;
         a workload of those that work. If you must first add a login, run the command again afterwards. Only --replace
         changes an experiment that already has requests of its own.
         """, footer = """
+        glomers init 3b
         glomers init 3e --node ./my-node
         glomers init
         glomers init compose.yaml
@@ -154,8 +157,8 @@ final class InitCommand extends GlomersCommand {
                 new FirstExperiment(file.toAbsolutePath().normalize().resolveSibling(""));
         List<Problem> problems;
         if (!challenges.isEmpty()) {
-            write(experiment.ofChallenges(challenges, node == null ? List.of(".") : words("--node", node)));
-            problems = problemsOfFile();
+            writeForChallenges(experiment);
+            return ExitCode.MET;
         } else if (node != null) {
             write(experiment.ofNode(words("--node", node), Objects.requireNonNullElse(workload, "echo")));
             problems = problemsOfFile();
@@ -177,6 +180,47 @@ final class InitCommand extends GlomersCommand {
         }
         out().println("Wrote " + file + ". Run it with: " + command);
         return ExitCode.MET;
+    }
+
+    /** Writes nothing if the experiment would not run. */
+    private void writeForChallenges(FirstExperiment experiment) {
+        ExperimentReader reader = new ExperimentReader(Home.find().experiments());
+        StarterProject starter = new StarterProject(Path.of("").toAbsolutePath(), challenges);
+        if (node == null && experiment.directory().equals(starter.directory()) && starter.hasRoom()) {
+            String text = FirstExperiment.ofStarter(challenges);
+            requireValid(reader.withoutNodes().read(file, text));
+            write(text + "node: ./\n");
+            writeProject(starter);
+            return;
+        }
+        String text = experiment.ofChallenges(challenges, node == null ? List.of(".") : words("--node", node));
+        if (Files.notExists(file)) {
+            requireValid(reader.read(file, text));
+        }
+        write(text);
+        out().println("Wrote " + file + ". Run it with: glomers run " + ShellWords.quoted(file));
+    }
+
+    private void requireValid(ExperimentReader.ReadResult result) {
+        if (result instanceof ExperimentReader.ReadResult.Rejected rejected) {
+            String problems = rejected.problems().stream().map(Problem::toString).collect(Collectors.joining("\n"));
+            throw new UserError("glomers init: wrote nothing, because the experiment would not run:\n" + problems
+                    + "\nName a challenge, and your program with --node. In an empty directory, init writes a first node.");
+        }
+    }
+
+    private void writeProject(StarterProject starter) {
+        try {
+            starter.write(String.valueOf(file.getFileName()));
+        } catch (IOException e) {
+            throw new UncheckedIOException("Failed to write the project: " + e.getMessage(), e);
+        }
+        out().println("Wrote " + file + " and a Maven project. Its node " + starter.scope() + ": " + StarterProject.MAIN);
+        out().println("Test it with: glomers run " + ShellWords.quoted(file));
+        out().println("Once you have committed it, mvn verify fails if a change makes the node worse.");
+        if (SearchPath.ours().find("glomers").isEmpty()) {
+            out().println("Maven needs glomers in the PATH for that. See glomers install --help.");
+        }
     }
 
     private boolean isForNode() {

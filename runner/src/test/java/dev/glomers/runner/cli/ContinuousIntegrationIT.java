@@ -20,6 +20,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -136,7 +137,7 @@ final class ContinuousIntegrationIT {
         }
 
         List<CommandLine.ParseResult> given = given();
-        assertEquals(4, given.size());
+        assertEquals(5, given.size());
         assertRunsTheChallenges(given.get(0), "./my-node");
     }
 
@@ -226,6 +227,32 @@ final class ContinuousIntegrationIT {
     }
 
     @Test
+    void theActionFetchesABaseThatTheCloneLacksAndRunsTheGate() throws Exception {
+        script("bin/git", "case $* in *--verify*) exit 1 ;; fetch*' origin main') ;; *FETCH_HEAD) echo 3f2a1bc ;; *) exit 9 ;; esac");
+
+        playAction(Map.of("experiment", "my perf.yaml", "base", "origin/main", "threshold", "5%", "build", "make"));
+
+        CommandLine.ParseResult run = given().get(0).subcommand();
+        assertEquals(Path.of("my perf.yaml"), run.matchedPositionalValue(0, Path.of("")));
+        assertEquals(
+                List.of("3f2a1bc", "5%", "set -e; make"),
+                Stream.of("--against", "--threshold", "--build")
+                        .map(flag -> run.matchedOptionValue(flag, ""))
+                        .toList());
+        assertFalse(run.hasMatchedOption("--node"));
+    }
+
+    @Test
+    void theManualHasThePluginOfTheProjectThatInitWrites() throws IOException {
+        new StarterProject(folder, List.of("3b")).write("experiment.yaml");
+
+        String pom = Files.readString(folder.resolve("pom.xml"));
+        assertTrue(pom.contains(blocks("xml").get(0).indent(6)), pom);
+        String property = "<glomers.base>auto</glomers.base>";
+        assertTrue(pom.contains(property) && Files.readString(DOCUMENT).contains(property));
+    }
+
+    @Test
     void whereAppArmorRestrictsNamespacesTheActionLoadsAProfileForTheTracer() throws Exception {
         Path profile = folder.resolve("profile");
         script("bin/sudo", "cat > " + profile);
@@ -267,8 +294,9 @@ final class ContinuousIntegrationIT {
                 wholeJob.path("uses").asString());
         assertFits(wholeJob.path("with"), workflow.at("/on/workflow_call/inputs"));
         assertFits(step(workflow, "$/.github/actions/challenges").path("with"), action);
-        assertFits(
-                step(ownJob, "OWNER/glomers/.github/actions/challenges@COMMIT").path("with"), action);
+        for (JsonNode job : List.of(ownJob, example("gate.yml"))) {
+            assertFits(step(job, "OWNER/glomers/.github/actions/challenges@COMMIT").path("with"), action);
+        }
     }
 
     private static JsonNode step(JsonNode workflow, String uses) {

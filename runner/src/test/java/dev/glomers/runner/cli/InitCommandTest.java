@@ -62,6 +62,7 @@ final class InitCommandTest {
                 exitCode,
                 glomers("init", challenge, directory + "/first.yaml", "--node", "/bin/cat"),
                 output::toString);
+        assertEquals(exitCode == 0, Files.exists(directory.resolve("first.yaml")));
     }
 
     @ParameterizedTest
