@@ -53,6 +53,9 @@
 </nav>
 <section class="answer" id="verdict">
 <h1><b class="sign ${mark.label()}">${mark.sign()}</b> ${page.label()}</h1>
+@if(cell.reusedFrom() != null)
+<p class="quiet" id="reused">This test did not run again, because nothing had changed. Its result is that of <a href="${page.origin()}">${cell.reusedFrom()}</a>.</p>
+@endif
 @if(page.beginsWithCause())
 !{String cause = page.explanation().lines().findFirst().orElse("");}
 <p class="trouble cause"><b>${cause}</b>${page.explanation().substring(cause.length())}</p>
@@ -72,8 +75,11 @@
 <iframe class="messages" src="${page.picture()}" sandbox="allow-scripts" title="The messages around the failure"></iframe>
 @endif
 @if(page.picture() != null)
-<p><a href="${page.picture()}">See where it went wrong</a> <span class="quiet">in a window of its own, with all messages</span></p>
+<p><a href="${page.picture()}" target="_blank" rel="noopener">Open the diagram in a window of its own</a></p>
 @endif
+@for(CellFiles.Link log : page.logsOfFailure())
+<p><a href="${log.path()}">${log.meaning()}</a></p>
+@endfor
 <p class="${page.beginsWithCause() ? null : "headline"}">${CellPage.verdict(cell)}</p>
 @if(cell.basis() != null)
 <p>${cell.basisInWords()}</p>
@@ -242,9 +248,16 @@ $unsafe{Chart.shapes()}
 <h2>Files</h2>
 <ul>
 @for(CellFiles.Link file : page.files())
-<li><a href="${file.path()}">${file.path()}</a>@if(!file.meaning().isEmpty()) <span class="quiet">${file.meaning()}</span>@endif</li>
+<li><a href="${page.address(file.path())}">${file.path()}</a>@if(!file.meaning().isEmpty()) <span class="quiet">${file.meaning()}</span>@endif</li>
 @endfor
 </ul>
+@if(!page.logs().isEmpty())
+<p id="logs">The log of each node:@for(CellFiles.Link log : page.logs()) <a href="${log.path()}">${log.meaning()}</a>@endfor</p>
+@endif
+@if(!page.logsCommand().isEmpty())
+<p class="quiet">This command prints the logs, ops and faults with their times:</p>
+<pre class="command">${page.logsCommand()}</pre>
+@endif
 @if(!page.unpacking().isEmpty())
 <p class="quiet">Files with the ending .gz are packed. glomers serve shows them unpacked, and this command unpacks them:</p>
 <pre class="command">${page.unpacking()}</pre>
@@ -261,9 +274,6 @@ $unsafe{Chart.shapes()}
 @endif
 <div><dt>seed</dt><dd>${cell.seed() == null ? "–" : cell.seed().toString()}</dd></div>
 <div><dt>exit code</dt><dd>${cell.exitCode() == null ? "–" : cell.exitCode().toString()}</dd></div>
-@if(cell.reusedFrom() != null)
-<div><dt>reused from</dt><dd>${cell.reusedFrom()}</dd></div>
-@endif
 <div><dt>started</dt><dd>${cell.knownStart().map(time -> time.truncatedTo(java.time.temporal.ChronoUnit.SECONDS).toString()).orElse("–")}</dd></div>
 <div><dt>took</dt><dd>${cell.measuredDuration().map(Numbers::duration).orElse("–")}</dd></div>
 <div><dt>test</dt><dd>${cell.id()}</dd></div>

@@ -21,7 +21,7 @@ $unsafe{Chart.shapes()}
 <nav aria-label="experiments">
 @for(RenderedSection section : page.experiments())
 !{StatusMark mark = section.mark();}
-<span><b class="sign ${mark.label()}">${mark.sign()}</b> <a href="#of-${section.name()}">${section.name()}</a></span>
+<span><b class="sign ${mark.label()}">${mark.sign()}</b> <a href="#of-${section.name()}">${section.title()}</a></span>
 @endfor
 </nav>
 @endif

@@ -7,7 +7,7 @@
 @import dev.glomers.runner.archive.EngineNames
 @param ArchiveReport.Section section
 <section class="experiment" id="of-${section.name()}">
-<h2>${section.question()} <span class="quiet">${section.name()}</span></h2>
+<h2>${section.question()} <span class="quiet">${section.title()}</span></h2>
 @for(ArchiveReport.Answer answer : section.answers())
 <p><b class="sign ${answer.mark().label()}">${answer.mark().sign()}</b> @if(answer.link().isEmpty())${answer.verdict()}@else<a href="${answer.link()}">${answer.verdict()}</a>@endif <span class="quiet">${answer.origin()}</span></p>
 @endfor
@@ -17,12 +17,12 @@
 $unsafe{section.history()}
 @if(!section.rows().isEmpty())
 !{boolean isCompared = section.rows().stream().anyMatch(row -> !row.comparisons().isEmpty());}
-<div class="long" tabindex="0" role="region" aria-label="runs of ${section.name()}">
+<div class="long" tabindex="0" role="region" aria-label="runs of ${section.title()}">
 <table class="runs">
 <thead><tr><th scope="col">began (UTC)</th><th scope="col">as expected</th><th scope="col">ran on</th><th scope="col">version</th>@if(isCompared)<th scope="col">compared</th>@endif<th scope="col"><span class="hidden">remark</span></th></tr></thead>
 <tbody>
 @for(ArchiveReport.Row row : section.rows())
-<tr data-run="${row.name()}">
+<tr data-run="${row.name()}" data-configurations="${row.configurations()}">
 <th scope="row">@if(row.link().isEmpty())${ArchiveReport.date(row.summary().start())}@else<a href="${row.link()}">${ArchiveReport.date(row.summary().start())}</a>@endif</th>
 <td class="${row.mark().label()}"><b>${row.mark().sign()}</b> ${row.grade()}</td>
 <td>${EngineNames.withHarness(row.summary().engine(), row.summary().harness())}</td>
@@ -30,7 +30,7 @@ $unsafe{section.history()}
 @if(isCompared)
 <td class="compared">@for(var link : row.comparisons())<span><a href="${link.href()}">${link.text()}</a> </span>@endfor</td>
 @endif
-<td class="quiet">@if(row.summary().isQuick())<span class="quick" title="--quick shortened the tests of this run">quick</span> @endif${row.remark()}</td>
+<td class="quiet">@if(row.summary().isQuick())<span class="quick" title="--quick shortened the tests of this run">quick</span> @endif${row.remark()}@if(!row.summary().note().isEmpty()) <span class="note">${row.summary().note()}</span>@endif</td>
 </tr>
 @endfor
 </tbody>

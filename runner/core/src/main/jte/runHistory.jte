@@ -6,13 +6,23 @@
 @if(chart.steps().isEmpty())
 <p>No step was found in ${chart.history().heading()}.</p>
 @endif
-@for(var remarks : chart.remarks().entrySet())
-!{var run = chart.history().runs().get(remarks.getKey());}
-<p><a href="${run.listed().link().isEmpty() ? null : run.listed().link()}">${run.label()}</a> <span class="quiet">on ${run.listed().harness()}</span>
-@for(var step : remarks.getValue())
+@for(var changes : chart.changes())
+!{var run = chart.history().runs().get(changes.run());}
+<div class="changes"><a href="${run.listed().link().isEmpty() ? null : run.listed().link()}">${run.label()}</a> <span class="quiet">on ${run.listed().harness()}</span>
+@for(var step : changes.leading())
 <span class="${step.isWorse() ? "step worse" : "step"}">${step.text()}</span>
 @endfor
-</p>
+@if(!changes.others().isEmpty())
+<details><summary>${changes.summaryOfOthers()}</summary>
+@for(var step : changes.others())
+<span class="${step.isWorse() ? "step worse" : "step"}">${step.text()}</span>
+@endfor
+</details>
+@endif
+@if(changes.options().isPresent())
+<span class="step">${changes.options().get()}</span>
+@endif
+</div>
 @endfor
 @endfor
 </div>

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.archive.SampleRuns;
 import dev.glomers.runner.report.ArchiveReport;
 import dev.glomers.runner.report.Reports;
@@ -29,6 +30,8 @@ final class IndexInBrowserIT {
         Archive archive = Archive.open(directory.resolve("my results"));
         Reports.write(Archive.read(SampleRuns.broadcast(archive)));
         Reports.write(Archive.read(SampleRuns.broadcast(archive)));
+        // No run can be compared with this one, so it gets no checkbox.
+        SampleRuns.write(archive, "broadcast", "?", List.of(SampleCells.cell("other")), 1);
         try (ArchiveServer server = new ArchiveServer(archive, 0);
                 Browser browser = Browser.start()) {
             browser.open(ArchiveReport.write(archive), 390);
@@ -41,6 +44,11 @@ final class IndexInBrowserIT {
 
             browser.open(server.address(), 1280);
             browser.all(".runs input").forEach(box -> box.sendKeys(Keys.SPACE));
+            browser.the("#picked a").click();
+            browser.await("the comparison", () -> browser.title().equals("broadcast: runs compared"));
+            browser.script("history.back(); return true");
+            browser.await("the selection", () -> browser.all("#picked a").size() == 1);
+            assertEquals(2, browser.all(".runs input:checked").size());
             browser.the("#picked a").click();
             browser.await("the comparison", () -> browser.title().equals("broadcast: runs compared"));
             browser.the("details summary").click();

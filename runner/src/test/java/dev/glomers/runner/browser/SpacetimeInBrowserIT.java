@@ -18,6 +18,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
 
 /**
  * The bench's picture of a run as the archive packs it, from a file and behind the policy that {@code glomers serve}
@@ -69,6 +70,9 @@ final class SpacetimeInBrowserIT {
                 Browser browser = Browser.start()) {
             look(browser, page.toUri());
             assertEquals(List.of(), browser.requestsThatLeft());
+            // An earlier release has written another script.
+            Files.writeString(page, Files.readString(folder.resolve("store/latest/spacetime.html")).replace("use strict", "old"));
+            PackedStore.pack(page.resolveSibling(""));
             look(browser, server.address().resolve("trial/run/cells/a/store/spacetime.html"));
             for (String scheme : Browser.SCHEMES) {
                 browser.system(scheme).open(page, 390).picture("spacetime-narrow-" + scheme);
@@ -83,7 +87,7 @@ final class SpacetimeInBrowserIT {
         Files.writeString(node, ONCE);
         assertTrue(node.toFile().setExecutable(true));
         String test =
-                "test -w broadcast --node-count 3 --rate 20 --time-limit 5 --nemesis partition --nemesis-interval 1"
+                "test -w broadcast --node-count 7 --rate 20 --time-limit 5 --nemesis partition --nemesis-interval 1"
                         + " --seed 1 --latency 20 --bin " + node;
         Bench.run(List.of(test.split(" ")), folder, new PrintStream(OutputStream.nullOutputStream()));
         Path page = folder.resolve("store/latest/spacetime.html");
@@ -108,8 +112,45 @@ final class SpacetimeInBrowserIT {
                     true,
                     browser.script("return folded('12 '.repeat(400), 20).every(line => line.length <= 20)"),
                     "a long read stays within its lane");
+            showsTheLostMessageOnAPhone(browser, page);
+            keepsItsMoment(browser);
+            findsALabel(browser);
             assertEquals(List.of(), browser.console());
         }
+    }
+
+    private static void showsTheLostMessageOnAPhone(Browser browser, Path page) {
+        browser.open(URI.create(page.toUri() + "?test=my+test&theme=dark#value"), 390);
+        assertEquals(true, browser.script("""
+            look();
+            const lost = story.steps.find(step => step.isStuck).item, {from, to} = ends(lost);
+            return [from, to].every(({x, y}) => x > LEFT && x < seen.width && y > HEAD && y < seen.height)
+              && Math.abs(to.x - laneX(lost.b)) <= LOST_GAP"""));
+        assertEquals("‹ my test", browser.the("h1 a").getText());
+        assertEquals("rgba(13, 17, 23, 1)", browser.the("body").getCssValue("background-color"));
+        WebElement step = browser.all(".found li button").get(1);
+        String words = step.getText();
+        step.sendKeys(Keys.ENTER);
+        assertEquals(words, browser.focused().getText());
+    }
+
+    private static void keepsItsMoment(Browser browser) throws InterruptedException {
+        String isAtThreeSeconds =
+                "return Math.abs(rowTimes[Math.round((view.scrollTop + view.clientHeight * ANCHOR - HEAD) / ROW - 0.8)] - 3e9) < 3e8";
+        browser.the("#time").sendKeys(Keys.chord(Keys.CONTROL, "a"), "3", Keys.ENTER);
+        assertEquals(true, browser.script(isAtThreeSeconds));
+        browser.the("#type option[value='=gossip']").click();
+        assertEquals(true, browser.script(isAtThreeSeconds));
+        assertTrue(browser.address().contains("#t=3&type=gossip"), browser.address());
+        browser.script("history.back(); return true");
+        browser.await("all types", () -> "".equals(browser.the("#type").getDomProperty("value")));
+        assertEquals(true, browser.script(isAtThreeSeconds));
+    }
+
+    private static void findsALabel(Browser browser) {
+        browser.the("#text").sendKeys("gossip value=40");
+        assertTrue(browser.the("#matches").getText().matches("\\d of 6"), browser.the("#matches").getText());
+        assertEquals(true, browser.script("look(); return isInView(matches[match])"));
     }
 
     private static void look(Browser browser, URI address) throws InterruptedException {

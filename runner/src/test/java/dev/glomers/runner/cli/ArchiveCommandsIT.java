@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunWriter;
@@ -82,7 +83,7 @@ final class ArchiveCommandsIT {
 
         List<String> lines = glomers("list").out().lines().toList();
 
-        assertTrue(lines.get(1).startsWith("2 programs", lines.get(0).indexOf("version")), lines::toString);
+        assertTrue(lines.get(3).startsWith("2 programs", lines.get(2).indexOf("version")), lines::toString);
     }
 
     @Test
@@ -157,10 +158,24 @@ final class ArchiveCommandsIT {
 
         List<String> lines = glomers("list").out().lines().toList();
 
-        assertEquals(3, lines.size());
-        assertTrue(lines.get(1)
-                .matches("  .*" + newer.getFileName() + " +6/7  simulator  simulator 1.0.0  896a71c  1 not run"));
-        assertTrue(lines.get(2).matches("  .*" + older.getFileName() + " +1/1  simulator  simulator 1.0.0  896a71c"));
+        assertEquals(9, lines.size(), lines::toString);
+        assertEquals("Do our node programs pass the fly.io challenges within their limits?", lines.get(0));
+        assertTrue(lines.get(3).matches("  .*" + newer.getFileName() + " +6/7  simulator 1.0.0  896a71c  1 not run"));
+        assertEquals("Does it hold?", lines.get(5));
+        assertTrue(lines.get(6).startsWith("✓ "), lines::toString);
+        assertTrue(lines.get(8).matches("  .*" + older.getFileName() + " +1/1  simulator 1.0.0  896a71c"));
+    }
+
+    @Test
+    void listNamesOnlyTheRepairOfARunThatFixedATest() {
+        SampleCells test = SampleCells.cell("3c").seeded(1).expectValid();
+        run("trial", test.with(Metric.MSGS_PER_OP, 2).ended(CellStatus.INVALID, 1, "lost"));
+        run("trial", test.with(Metric.MSGS_PER_OP, 20));
+
+        List<String> lines = glomers("list").out().lines().toList();
+
+        assertEquals("    better: 3c passes since here", lines.get(4));
+        assertFalse(String.join("\n", lines).contains("maybe"), lines::toString);
     }
 
     @Test
@@ -171,7 +186,8 @@ final class ArchiveCommandsIT {
 
         for (Said said : List.of(glomers("list"), glomers("query", "--format=csv"))) {
             assertEquals(ExitCode.MET.code(), said.exitCode());
-            assertEquals(2, said.out().lines().count(), said.out());
+            assertEquals(1, said.out().lines().filter(line -> line.contains("whole")).count(), said.out());
+            assertFalse(said.out().contains("trial"), said.out());
             assertTrue(said.err().startsWith("skipped: " + broken.resolve("run.json") + ": is truncated"), said.err());
         }
     }

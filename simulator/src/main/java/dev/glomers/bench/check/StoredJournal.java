@@ -34,6 +34,10 @@ public final class StoredJournal {
 
     /** The messages of a test on Maelstrom. */
     public static MessageJournal read(Path store, History history) {
+        return of(store).during(history);
+    }
+
+    static StoredJournal of(Path store) {
         StoredJournal journal = new StoredJournal();
         NetJournal.read(store, event -> {
             if (event.isSend()) {
@@ -42,7 +46,7 @@ public final class StoredJournal {
                 journal.received(event);
             }
         });
-        return journal.during(history);
+        return journal;
     }
 
     public void sent(NetJournal.Event event, Message message) {

@@ -3,9 +3,12 @@ package dev.glomers.bench.check;
 import dev.glomers.bench.explain.Cost;
 import dev.glomers.bench.explain.Propagation;
 import dev.glomers.bench.explain.causes.Costs;
+import dev.glomers.bench.explain.causes.Diagnosis;
 import dev.glomers.bench.explain.causes.MessageCauses;
 import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.picture.LogLine;
 import dev.glomers.bench.picture.MessageJournal;
+import dev.glomers.bench.picture.Overflow;
 import dev.glomers.bench.picture.Spacetime;
 import dev.glomers.bench.support.EdnJson;
 import dev.glomers.bench.support.store.NetJournal;
@@ -37,26 +40,49 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Draws the messages in a test's store over time, and tells what they show. The real Maelstrom keeps a journal of them,
- * but no times of the nodes' logs. Our bench keeps messages only in pictures, so it writes the sentences into
- * results.edn.
+ * Draws the messages in a test's store over time, and tells what they show. The real Maelstrom keeps a journal of them.
+ * Our bench keeps messages only in pictures, so it writes the sentences into results.edn.
  */
 public final class StoredSpacetime {
     private static final Keyword BENCH = Keyword.of("bench");
 
     private StoredSpacetime() {}
 
-    /** Empty if the store does not name the nodes. */
-    public static Optional<Spacetime> of(Path store, History history, Supplier<MessageJournal> journal) throws IOException {
+    /**
+     * Empty if the store does not name the nodes.
+     *
+     * @param lines passes the nodes' log lines to a reader
+     */
+    public static Optional<Spacetime> of(Path store, History history, Supplier<MessageJournal> messages, Consumer<Consumer<LogLine>> lines)
+            throws IOException {
         Optional<Scene> scene = scene(store, history);
-        return scene.isPresent()
-                ? Optional.of(new Spacetime(scene.get(), journal.get(), List.of(), blames(store, history)))
-                : Optional.empty();
+        if (scene.isEmpty()) {
+            return Optional.empty();
+        }
+        MessageJournal journal = messages.get();
+        Map<?, ? extends @Nullable Object> results = results(store);
+        List<Finding> blames = results.isEmpty() ? List.of() : BlamedOps.of(results, cycles(store), history);
+        Optional<Diagnosis> diagnosis = blames.isEmpty() ? Optional.empty() : diagnose(scene.get(), journal, results);
+        Overflow overflow = new StoredOverflow(store, history, journal.messages().size(), lines);
+        List<Finding> findings = diagnosis.map(cause -> cause.leading(blames)).orElse(blames);
+        return Optional.of(new Spacetime(scene.get(), journal, List.of(), findings, overflow));
+    }
+
+    /** Nodes can send anything, and the diagram and the story need no cause. */
+    private static Optional<Diagnosis> diagnose(
+            Scene scene, MessageJournal journal, Map<?, ? extends @Nullable Object> results) {
+        try {
+            return MessageCauses.diagnose(
+                    scene, journal, StoredResults.anomalies(results, Map.of(), scene.history()), false);
+        } catch (RuntimeException e) {
+            return Optional.empty();
+        }
     }
 
     /** The history with the nodes of its test. Empty if the store does not name them. */
@@ -86,10 +112,11 @@ public final class StoredSpacetime {
             return List.of("", "");
         }
         MessageJournal journal = messages.get();
+        Optional<Diagnosis> diagnosis = diagnose(scene.get(), journal, results);
+        List<Finding> ordered = diagnosis.map(cause -> cause.leading(findings)).orElse(findings);
         return List.of(
-                MessageCauses.find(scene.get(), journal, StoredResults.anomalies(results, Map.of(), history), false)
-                        .orElse(""),
-                Spacetime.stories(scene.get(), journal, findings).stream()
+                diagnosis.map(Diagnosis::text).orElse(""),
+                Spacetime.stories(scene.get(), journal, ordered).stream()
                         .findFirst()
                         .orElse(""));
     }
@@ -113,11 +140,17 @@ public final class StoredSpacetime {
         MessageJournal journal = scene.nodes().isEmpty()
                 ? new StoredJournal().during(scene.history())
                 : StoredJournal.read(store, scene.history());
-        return new Spacetime(scene, journal, List.of(), blames);
+        Overflow overflow = new StoredOverflow(store, scene.history(), journal.messages().size(), reader -> {});
+        return new Spacetime(scene, journal, List.of(), blames, overflow);
     }
 
-    private static List<Finding> blames(Path store, History history) throws IOException {
-        Path results = store.resolve("results.edn");
+    private static Map<?, ? extends @Nullable Object> results(Path store) throws IOException {
+        Path file = store.resolve("results.edn");
+        return Files.exists(file) && Edn.read(file) instanceof Map<?, ?> found ? found : Map.of();
+    }
+
+    /** The texts of Elle's cycles, by the name of their kind. */
+    private static Map<String, String> cycles(Path store) throws IOException {
         Map<String, String> explanations = new TreeMap<>();
         if (Files.isDirectory(store.resolve("elle"))) {
             try (DirectoryStream<Path> files = Files.newDirectoryStream(store.resolve("elle"), "*.txt")) {
@@ -127,9 +160,7 @@ public final class StoredSpacetime {
                 }
             }
         }
-        return Files.exists(results) && Edn.read(results) instanceof Map<?, ?> found
-                ? BlamedOps.of(found, explanations, history)
-                : List.of();
+        return explanations;
     }
 
     /** A message of the journal as our nodes would have sent it. */

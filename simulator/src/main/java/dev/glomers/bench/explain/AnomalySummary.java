@@ -130,7 +130,22 @@ final class AnomalySummary {
                 .filter(op -> op.type() == OpType.INFO)
                 .forEach(op -> indeterminate.add(op.value()));
         String known = !items("lost").isEmpty() && indeterminate.containsAll(items("lost")) ? "read" : "acknowledged";
-        return lost + (lost == 1 ? " element was " : " elements were ") + known + " and then lost: " + which + ".";
+        return lost + (lost == 1 ? " element was " : " elements were ") + known + " and then lost: " + which + "."
+                + beyondLastRead(lost);
+    }
+
+    /** Jepsen's {@code set-full} forgives a node that lacks an element, if the node that happens to be read last has it. */
+    private String beyondLastRead(long counted) {
+        if (history.isEmpty() || ResultMap.get(workload, "stable-count") == null) {
+            return "";
+        }
+        Verdict ofEachRead = SetFullChecker.ofMaelstrom(history.get().has("broadcast") ? "broadcast" : "add")
+                .withEachFinalRead()
+                .check(history.get());
+        return ResultMap.get(ofEachRead.results(), "lost-count") instanceof Long lost && lost > counted
+                ? " Jepsen counts only those that the very last read lacks; " + lost
+                        + " are missing in the final read of some node."
+                : "";
     }
 
     private void addDuplicates(List<String> sentences) {

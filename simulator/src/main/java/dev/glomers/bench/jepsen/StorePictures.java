@@ -7,6 +7,7 @@ import dev.glomers.bench.check.StoredJournal;
 import dev.glomers.bench.check.StoredOptions;
 import dev.glomers.bench.check.StoredSpacetime;
 import dev.glomers.bench.nemesis.Fault;
+import dev.glomers.bench.picture.LogLine;
 import dev.glomers.bench.picture.MessageJournal;
 import dev.glomers.bench.picture.Spacetime;
 import dev.glomers.checkers.Validity;
@@ -21,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -73,9 +75,26 @@ public final class StorePictures {
                 List.of());
     }
 
+    /** Passes on the lines that the nodes wrote after the test had begun, if the store has their times. */
+    private static void readLines(Path store, Consumer<LogLine> reader) {
+        if (TimedNodeLogs.timesIn(store).isEmpty()) {
+            return;
+        }
+        try {
+            new StoredTimeline(store).readWithoutMessages(entry -> {
+                long micros = entry.micros().orElse(-1);
+                if (entry.kind() == TimelineEntry.Kind.LOG && micros >= 0) {
+                    reader.accept(LogLine.of(entry.node(), micros * 1_000, entry.text(), false));
+                }
+            });
+        } catch (IOException e) {
+            // The diagram has the lines that could be read.
+        }
+    }
+
     static void drawMessages(History history, Path store, Supplier<MessageJournal> journal) {
         try {
-            Optional<Spacetime> run = StoredSpacetime.of(store, history, journal);
+            Optional<Spacetime> run = StoredSpacetime.of(store, history, journal, reader -> readLines(store, reader));
             if (run.isPresent()) {
                 run.get().writeInto(store);
             }

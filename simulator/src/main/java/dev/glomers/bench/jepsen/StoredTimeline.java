@@ -1,5 +1,6 @@
 package dev.glomers.bench.jepsen;
 
+import dev.glomers.bench.check.StoredJournal;
 import dev.glomers.bench.check.StoredSpacetime;
 import dev.glomers.bench.jepsen.TimelineEntry.Kind;
 import dev.glomers.bench.support.store.TestLog;
@@ -94,7 +95,7 @@ public final class StoredTimeline {
         return Files.isDirectory(store.resolve("node-logs")) || isSet("log-stderr");
     }
 
-    /** False if the nodes wrote lines whose times were not stored, as by Maelstrom and by earlier releases. */
+    /** False if the nodes wrote lines whose times were not stored, as by Maelstrom without our patch, and by earlier releases. */
     public boolean hasTimesOfLogs() {
         return TimedNodeLogs.timesIn(store).isPresent()
                 || isSet("log-stderr")
@@ -114,8 +115,23 @@ public final class StoredTimeline {
 
     /** Passes on all entries in order. The lines of logs that have no times come last. */
     public void read(Consumer<TimelineEntry> reader) throws IOException {
+        read(reader, true);
+    }
+
+    /** The same without the messages, which take longest to read. */
+    void readWithoutMessages(Consumer<TimelineEntry> reader) throws IOException {
+        read(
+                entry -> {
+                    if (entry.kind() != Kind.MESSAGE) {
+                        reader.accept(entry);
+                    }
+                },
+                false);
+    }
+
+    private void read(Consumer<TimelineEntry> reader, boolean readsJournal) throws IOException {
         try (TimedNodeLogs logs = new TimedNodeLogs(store, Math.round(zeroSeconds() * 1e6))) {
-            Merge merge = new Merge(logs, reader);
+            Merge merge = new Merge(logs, reader, readsJournal);
             LogEntry.read(log(), merge::add, line -> {});
             merge.finish();
         } catch (UncheckedIOException e) {
@@ -137,23 +153,25 @@ public final class StoredTimeline {
         private final boolean usesCopies = TimedNodeLogs.timesIn(store).isEmpty() && isSet("log-stderr");
 
         /** The bench logs every event in its true order. Maelstrom's ops and messages have their own clocks. */
-        private final Deque<TimelineEntry> placedByTime = new ArrayDeque<>(isOfBench ? List.of() : opsAndMessages());
+        private final Deque<TimelineEntry> placedByTime = new ArrayDeque<>();
 
         private long entries;
         private int opIndex;
 
-        Merge(TimedNodeLogs logs, Consumer<TimelineEntry> reader) {
+        Merge(TimedNodeLogs logs, Consumer<TimelineEntry> reader, boolean readsJournal) {
             this.logs = logs;
             this.reader = reader;
+            placedByTime.addAll(isOfBench ? List.of() : opsAndMessages(readsJournal));
         }
 
-        private List<TimelineEntry> opsAndMessages() {
+        private List<TimelineEntry> opsAndMessages(boolean readsJournal) {
             List<TimelineEntry> all = new ArrayList<>();
             history.forEach(op -> all.add(ops.of(op, Math.max(0, op.timeNanos()) / 1_000)));
-            scene.ifPresent(known -> StoredSpacetime.of(known, store, List.of())
-                    .journal()
-                    .events()
-                    .forEach(event -> TimelineMessages.of(event).ifPresent(all::add)));
+            if (readsJournal && scene.isPresent()) {
+                StoredJournal.read(store, history)
+                        .events()
+                        .forEach(event -> TimelineMessages.of(event).ifPresent(all::add));
+            }
             all.sort(Comparator.comparingLong(entry -> entry.micros().orElseThrow()));
             return all;
         }
@@ -161,14 +179,25 @@ public final class StoredTimeline {
         void add(LogEntry entry) {
             long micros = Math.round((entry.seconds() - zeroSeconds()) * 1e6);
             try {
-                logs.takeUntil(entries++, reader);
+                if (isOfBench) {
+                    logs.takeUntil(entries++, reader);
+                } else {
+                    takeBefore(micros);
+                }
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            while (!placedByTime.isEmpty() && placedByTime.element().micros().orElseThrow() < micros) {
-                reader.accept(placedByTime.remove());
-            }
             converted(entry, micros).ifPresent(reader);
+        }
+
+        /** Passes on what Maelstrom has in other files than its log. */
+        private void takeBefore(long micros) throws IOException {
+            while (!placedByTime.isEmpty() && placedByTime.element().micros().orElseThrow() < micros) {
+                TimelineEntry next = placedByTime.remove();
+                logs.takeBefore(next.micros().orElseThrow(), reader);
+                reader.accept(next);
+            }
+            logs.takeBefore(micros, reader);
         }
 
         private Optional<TimelineEntry> converted(LogEntry entry, long micros) {
@@ -207,8 +236,7 @@ public final class StoredTimeline {
         }
 
         void finish() throws IOException {
-            placedByTime.forEach(reader);
-            logs.takeUntil(Long.MAX_VALUE, reader);
+            takeBefore(Long.MAX_VALUE);
             if (!usesCopies) {
                 logs.takeRest(reader);
             }

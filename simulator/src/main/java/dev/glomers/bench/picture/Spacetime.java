@@ -22,9 +22,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The ops, messages, log lines and faults of a run, in order, for a space-time diagram. For a large run, it only
@@ -33,6 +33,7 @@ import java.util.stream.Stream;
 public final class Spacetime {
     private static final int MAX_MESSAGES = 20_000;
     private static final int MAX_OPS = 10_000;
+    private static final int MAX_LINES = 5_000;
     private static final int MAX_STORIES = 3;
     /** The limit for messages.svg, since browsers are slow if a picture is very tall. */
     private static final int MAX_IN_PICTURE = 3_000;
@@ -57,6 +58,7 @@ public final class Spacetime {
 
     private final MessageJournal journal;
     private final Map<Finding, ValueStory> stories;
+    private final long focusNanos;
     // SpacetimePage and SpacetimeSheet draw these.
     final Scene scene;
     final List<Finding> findings;
@@ -71,7 +73,12 @@ public final class Spacetime {
     final List<String> leftOut = new ArrayList<>();
 
     public Spacetime(Scene scene, MessageJournal journal, List<LogLine> lines, List<Finding> findings) {
-        this(scene, journal, lines, findings, MAX_MESSAGES, Long.MAX_VALUE, Optional.empty(), Set.of());
+        this(scene, journal, lines, findings, Overflow.NONE);
+    }
+
+    public Spacetime(
+            Scene scene, MessageJournal journal, List<LogLine> lines, List<Finding> findings, Overflow overflow) {
+        this(scene, journal, lines, findings, overflow, MAX_MESSAGES, Long.MAX_VALUE, Optional.empty(), Set.of());
     }
 
     /**
@@ -84,6 +91,7 @@ public final class Spacetime {
             MessageJournal journal,
             List<LogLine> lines,
             List<Finding> findings,
+            Overflow overflow,
             int maxMessages,
             long endNanos,
             Optional<Excerpt> excerpt,
@@ -92,14 +100,7 @@ public final class Spacetime {
         this.findings = findings;
         this.journal = journal;
         this.stories = followed(scene, journal, lines, findings);
-        Stream<Long> firstOps =
-                findings.stream().flatMap(finding -> finding.ops().stream()).map(Op::timeNanos);
-        long focusNanos = findings.stream()
-                .limit(1)
-                .flatMap(finding -> story(finding).map(ValueStory::stuckNanos).stream())
-                .findFirst()
-                .or(firstOps::findFirst)
-                .orElse(0L);
+        this.focusNanos = focusNanos(lines);
         List<Message> messages = journal.messages();
         List<Message> foreground =
                 messages.stream().filter(each -> !background.contains(each)).toList();
@@ -118,20 +119,20 @@ public final class Spacetime {
                 .toList();
         excerpt.ifPresent(
                 part -> leftOut.add(part.describe(scene.clientOperations().size())));
-        List<Operation> operations = around(
-                begun,
+        Window<Operation> ops = new Window<>(
                 MAX_OPS,
                 focusNanos,
                 each -> each.invocation().timeNanos(),
-                each -> told.contains(each.last().index()),
-                "ops");
+                each -> told.contains(each.last().index()));
+        begun.forEach(ops::add);
+        List<Operation> operations = shown(ops, "ops");
         if (maxMessages == 0) {
             leftOut.add("Other messages between nodes are not shown.");
         } else if (!background.isEmpty()) {
             leftOut.add(BackgroundTraffic.describe(background));
         }
         List<Message> shown = maxMessages > 0
-                ? around(foreground, maxMessages, focusNanos, Message::sentNanos, carriers::contains, "messages")
+                ? messagesAroundFocus(foreground, maxMessages, carriers, overflow)
                 : messages.stream()
                         .filter(each -> each.packet().involvesClient()
                                 ? excerpt.isEmpty() || excerpt.get().shows(each)
@@ -141,13 +142,11 @@ public final class Spacetime {
         this.participants = new Participants(scene.nodes(), scene.clients(), operations, shown);
         this.bars = operations.stream().map(this::bar).toList();
         this.arrows = shown.stream().flatMap(this::arrows).toList();
-        this.notes = lines.stream()
+        this.notes = linesAroundFocus(lines, overflow).stream()
                 .map(line -> new Note(moment(line.timeNanos(), Kind.LOGGED, participants.of(line.node())), line))
                 .toList();
-        if (journal.unseen() > 0) {
-            String last = UnitFormat.seconds(messages.get(messages.size() - 1).sentNanos());
-            String unseen = UnitFormat.count(journal.unseen());
-            leftOut.add("Messages after " + last + " were not recorded: " + unseen + " sends and receives.");
+        if (maxMessages == 0) {
+            tellOfUnrecorded();
         }
         addFaults(endNanos, excerpt);
         Moment.number(moments);
@@ -159,30 +158,61 @@ public final class Spacetime {
         return moment;
     }
 
-    /**
-     * If there are too many items, returns only those around a time and those that are needed, and adds a note to
-     * {@link #leftOut}.
-     */
-    private <T> List<T> around(
-            List<T> all, int max, long focusNanos, ToLongFunction<T> time, Predicate<T> isNeeded, String what) {
-        if (all.size() <= max) {
-            return all;
+    /** When the first finding happened. If no op shows it, as for a crash, a warning about the node does. */
+    private long focusNanos(List<LogLine> lines) {
+        if (findings.isEmpty()) {
+            return 0;
         }
-        int focus = (int) all.stream()
-                .takeWhile(each -> time.applyAsLong(each) < focusNanos)
-                .count();
-        int from = Math.max(0, Math.min(focus - max / 2, all.size() - max));
-        List<T> shown = all.subList(from, from + max);
-        String times = UnitFormat.seconds(time.applyAsLong(shown.get(0))) + " to "
-                + UnitFormat.seconds(time.applyAsLong(shown.get(max - 1)));
-        String count = UnitFormat.count(max) + " of " + UnitFormat.count(all.size());
-        leftOut.add(count + " " + what + " are shown: those from " + times + ".");
-        return Stream.of(
-                        all.subList(0, from).stream().filter(isNeeded),
-                        shown.stream(),
-                        all.subList(from + max, all.size()).stream().filter(isNeeded))
-                .flatMap(part -> part)
+        Stream<Long> ofOps =
+                findings.stream().flatMap(finding -> finding.ops().stream()).map(Op::timeNanos);
+        Stream<Long> ofNews = lines.stream().filter(LogLine::isNews).map(LogLine::timeNanos);
+        return story(findings.get(0))
+                .map(ValueStory::stuckNanos)
+                .or(ofOps::findFirst)
+                .or(() -> ofNews.max(Long::compare))
+                .or(() -> scene.history().clientOps().map(Op::timeNanos).max(Long::compare))
+                .orElse(0L);
+    }
+
+    private List<Message> messagesAroundFocus(List<Message> recorded, int max, Set<Message> needed, Overflow overflow) {
+        Window<Message> window = new Window<>(max, focusNanos, Message::sentNanos, needed::contains);
+        recorded.forEach(window::add);
+        boolean needsOverflow = !findings.isEmpty() && journal.unseen() > 0 && !window.isClosed();
+        boolean hasSeenAll = needsOverflow && overflow.readMessages(new LateMessages(window, max, journal));
+        List<Message> shown = shown(window, "messages");
+        if (!hasSeenAll) {
+            tellOfUnrecorded();
+        }
+        return shown;
+    }
+
+    private void tellOfUnrecorded() {
+        List<Message> messages = journal.messages();
+        if (journal.unseen() > 0) {
+            String last = UnitFormat.seconds(messages.get(messages.size() - 1).sentNanos());
+            String unseen = UnitFormat.count(journal.unseen());
+            leftOut.add("Messages after " + last + " were not recorded: " + unseen + " sends and receives.");
+        }
+    }
+
+    private List<LogLine> linesAroundFocus(List<LogLine> lines, Overflow overflow) {
+        List<@Nullable Object> ofStories = stories.values().stream()
+                .flatMap(story -> story.steps().stream())
+                .map(ValueStory.Step::event)
                 .toList();
+        Predicate<LogLine> isNeeded = line -> line.isNews() || line.isInSheet() || ofStories.contains(line);
+        // Warnings are in memory even if they are late, so they would disturb the order of the window's events.
+        Window<LogLine> window = new Window<>(MAX_LINES, focusNanos, LogLine::timeNanos, line -> false);
+        lines.stream().filter(isNeeded.negate()).forEach(window::add);
+        overflow.readLines(window::add);
+        return Stream.concat(shown(window, "log lines").stream(), lines.stream().filter(isNeeded))
+                .toList();
+    }
+
+    /** The events of the window. If it lacks others, {@link #leftOut} says so. */
+    private <T> List<T> shown(Window<T> window, String what) {
+        window.describe(what).ifPresent(leftOut::add);
+        return window.events();
     }
 
     private Bar bar(Operation operation) {
@@ -284,6 +314,7 @@ public final class Spacetime {
                                 journal,
                                 told,
                                 findings,
+                                Overflow.NONE,
                                 most,
                                 Long.MAX_VALUE,
                                 Optional.empty(),
@@ -294,8 +325,9 @@ public final class Spacetime {
             List<LogLine> near = told.stream()
                     .filter(line -> !line.isInSheet() || part.shows(line))
                     .toList();
+            List<Finding> first = findings.subList(0, 1);
             return SpacetimeSheet.svg(
-                    new Spacetime(scene, journal, near, findings.subList(0, 1), 0, Long.MAX_VALUE, excerpt, Set.of()));
+                    new Spacetime(scene, journal, near, first, Overflow.NONE, 0, Long.MAX_VALUE, excerpt, Set.of()));
         }));
     }
 
@@ -306,7 +338,7 @@ public final class Spacetime {
                 ? Long.MAX_VALUE
                 : all.get(MAX_IN_PICTURE).sentNanos();
         Spacetime run = new Spacetime(
-                scene, journal, List.of(), List.of(), MAX_IN_PICTURE, endNanos, Optional.empty(), Set.of());
+                scene, journal, List.of(), List.of(), Overflow.NONE, MAX_IN_PICTURE, endNanos, Optional.empty(), Set.of());
         if (all.isEmpty()) {
             run.leftOut.add("No message was sent.");
         }

@@ -29,7 +29,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Records are arrays, in the order of spacetime.js. Long lists store differences of positions, which halves the
+ * Records are arrays, in the order of spacetime/data.js. Long lists store differences of positions, which halves the
  * compressed size.
  */
 final class SpacetimePage {
@@ -64,7 +64,7 @@ final class SpacetimePage {
                 escaped(data.substring(0, data.length() - 1)),
                 ",\"messages\":[",
                 escaped(messages),
-                "]}</script>\n<script>" + SpacetimeScript.text() + "</script></body></html>\n");
+                "]}" + SpacetimeScript.endOfPage());
     }
 
     /** No text in the data may close the element, or show a secret. */
@@ -165,19 +165,22 @@ final class SpacetimePage {
             messages.append(',').append(party(packet.dest())).append(',').append(from - index);
             messages.append(',').append(length(arrow.from(), arrow.to())).append(',');
             index = from;
-            String json = new String(packet.json(), StandardCharsets.UTF_8);
-            // This can't match in the ids before the body, since quotes are escaped there.
-            int begin = json.indexOf(BODY) + BODY.length();
-            int end = json.length() - 1;
-            if (end - begin <= max) {
-                messages.append(json.substring(begin, end)).append(']');
-            } else {
-                String type = EventText.decoded(packet).map(Message::type).orElse("");
-                ObjectNode cut = Json.body(type).put(CUT, Cut.at(json.substring(begin, end), max));
-                messages.append(Json.text(cut)).append(']');
-            }
+            String body = bodyOf(packet);
+            messages.append(body.length() <= max ? body : bodyOf(cut(packet, max))).append(']');
         }
         return messages.toString();
+    }
+
+    private static String bodyOf(Packet packet) {
+        String json = new String(packet.json(), StandardCharsets.UTF_8);
+        // This can't match in the ids before the body, since quotes are escaped there.
+        return json.substring(json.indexOf(BODY) + BODY.length(), json.length() - 1);
+    }
+
+    /** A packet whose body has only the type, and the first letters of the real body. */
+    static Packet cut(Packet packet, int letters) {
+        ObjectNode body = Json.body(packet.type()).put(CUT, Cut.at(bodyOf(packet), letters));
+        return Packet.of(new Message(packet.src(), packet.dest(), body));
     }
 
     private static long letters(int[] lengths, int max) {

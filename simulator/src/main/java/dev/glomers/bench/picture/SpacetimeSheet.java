@@ -39,7 +39,8 @@ final class SpacetimeSheet {
     private static final int LINE = 14;
     private static final int NARROWEST = 560;
     private static final double NARROWEST_LANE = 62;
-    private static final double LOST_WAY = 0.6;
+    /** The arrow of a lost message ends so far before the line of its receiver. */
+    private static final int LOST_GAP = 12;
     private static final int MAX_LINES = 4;
     private static final int VALUE = 80;
     private static final String STYLE = WordTable.text(SpacetimeSheet.class, "sheet.css");
@@ -101,7 +102,7 @@ final class SpacetimeSheet {
 
     /**
      * An event joins the current row if it is close in time, its lane is free, and it receives no message of the row.
-     * spacetime.js does the same, with gaps.
+     * spacetime/layout.js does the same, with gaps.
      */
     private int[] rows() {
         Map<Moment, Moment> sentAt = new LinkedHashMap<>();
@@ -297,7 +298,7 @@ final class SpacetimeSheet {
         double toX = x(arrow.dest()) - (isClient(arrow.dest()) ? side * half() : 0);
         double fromY = y(arrow.from());
         double toY = isLost ? fromY + ROW / 2.0 : y(arrow.to());
-        toX = isLost ? fromX + (toX - fromX) * LOST_WAY : toX;
+        toX -= isLost ? side * LOST_GAP : 0;
         String kind = isLost ? "lost" : kind(arrow);
         boolean isToItself = arrow.src() == arrow.dest();
         Markup way = isToItself

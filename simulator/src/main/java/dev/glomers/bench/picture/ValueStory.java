@@ -250,22 +250,33 @@ final class ValueStory {
         steps.add(new Step(words, event, false));
     }
 
-    /** The messages of one sender that never reached these nodes. If possible, the sender is the first node. */
+    /**
+     * The messages of one sender that never reached these nodes. That is the sender of the last one, which the cause of the failure
+     * names too. TCP retransmits by itself, so for servers the first node comes first.
+     */
     private List<Message> lost(List<String> without) {
         List<Message> all = messages.stream()
                 .filter(message -> !message.isReceived() && without.contains(message.dest()))
                 .toList();
-        Optional<String> sender =
-                all.stream().map(message -> message.src()).min(Comparator.comparing(src -> !src.equals(origin)));
+        Optional<String> sender = all.stream()
+                .filter(message -> !message.packet().isSegment())
+                .filter(message -> possibleCarriers.stream().noneMatch(other -> other.dest().equals(message.dest())))
+                .reduce((earlier, later) -> later)
+                .map(Message::src)
+                .or(() -> all.stream().map(Message::src).min(Comparator.comparing(src -> !src.equals(origin))));
         return all.stream()
                 .filter(message -> message.src().equals(sender.orElse("")))
                 .toList();
     }
 
     private void tellLost(List<Message> lost, String how) {
-        List<String> receivers =
-                lost.stream().map(message -> message.dest()).distinct().toList();
         Message last = lost.get(lost.size() - 1);
+        List<String> receivers =
+                new ArrayList<>(lost.stream().map(Message::dest).distinct().toList());
+        // A long list ends in "and 5 others", who must not include the receiver in the picture.
+        if (receivers.size() > MAX_NAMES + 1) {
+            receivers.sort(Comparator.comparing(receiver -> !receiver.equals(last.dest())));
+        }
         String first = seconds(lost.get(0).sentNanos());
         String end = seconds(last.sentNanos());
         String times = receivers.size() == 1 ? lost.size() + " times " : "";

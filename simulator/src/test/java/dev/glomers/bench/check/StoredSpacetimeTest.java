@@ -22,7 +22,7 @@ class StoredSpacetimeTest {
 
     private static Spacetime spacetime() throws IOException {
         History history = StoredHistory.read(STORE, STORE).history();
-        return StoredSpacetime.of(STORE, history, () -> StoredJournal.read(STORE, history))
+        return StoredSpacetime.of(STORE, history, () -> StoredJournal.read(STORE, history), reader -> {})
                 .orElseThrow();
     }
 
@@ -74,6 +74,6 @@ class StoredSpacetimeTest {
 
     @Test
     void aFolderWithoutATestHasNone(@TempDir Path folder) throws IOException {
-        assertEquals(Optional.empty(), StoredSpacetime.of(folder, new History(List.of()), () -> new MessageJournal(() -> 0)));
+        assertEquals(Optional.empty(), StoredSpacetime.of(folder, new History(List.of()), () -> new MessageJournal(() -> 0), reader -> {}));
     }
 }

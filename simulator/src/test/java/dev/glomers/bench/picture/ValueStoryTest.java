@@ -1,11 +1,18 @@
 package dev.glomers.bench.picture;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.bench.explain.causes.Diagnosis;
+import dev.glomers.bench.explain.causes.MessageCauses;
 import dev.glomers.bench.nemesis.Fault;
 import dev.glomers.bench.sim.Packet;
 import dev.glomers.bench.sim.Segment;
+import dev.glomers.checkers.Anomaly;
+import dev.glomers.checkers.SetFullChecker;
+import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.edn.Edn;
+import dev.glomers.checkers.evidence.BlamedOps;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
@@ -76,6 +83,41 @@ class ValueStoryTest {
                         + " n0 and n2 were partitioned); n1 received it at 1.02 s; n2 never received it; missing in n2's"
                         + " reads from 5.01 s on.",
                 story(null, 13L, false));
+    }
+
+    @Test
+    void theStoryAndTheCauseTellOfTheSameLostMessage() {
+        script.call(1000, 10, OpType.OK, 0, "broadcast", 13L)
+                .call(9000, 10, OpType.OK, 1, "read", List.of(13L))
+                .call(9100, 10, OpType.OK, 2, "read", List.of());
+        lost(1004, "n0", "n2", "{\"type\":\"gossip\",\"values\":[13]}");
+        send(1005, "n0", "n1", "{\"type\":\"gossip\",\"values\":[13]}");
+        lost(1020, "n1", "n2", "{\"type\":\"gossip\",\"values\":[13]}");
+        send(9500, "n0", "n1", "{\"type\":\"gossip\",\"values\":[]}");
+        Scene scene = new Scene("broadcast", "", List.of("n0", "n1", "n2"), 3, Fault.kinds(), script.history());
+        List<Anomaly> anomalies = SetFullChecker.of("broadcast").check(scene.history()).anomalies();
+
+        String cause = MessageCauses.find(scene, journal, anomalies, false).orElseThrow();
+
+        assertTrue(cause.startsWith("n1 sent 13 to n2 once"), cause);
+        assertTrue(story(null, 13L, false).contains("n1 sent it to n2 at 1.02 s (lost)"));
+    }
+
+    @Test
+    void theFindingAboutTheValueOfTheCauseComesFirst() {
+        script.call(1000, 10, OpType.OK, 0, "broadcast", 12L)
+                .call(1100, 10, OpType.OK, 0, "broadcast", 13L)
+                .call(9100, 10, OpType.OK, 2, "read", List.of());
+        lost(1105, "n0", "n2", "{\"type\":\"gossip\",\"values\":[13]}");
+        send(9500, "n0", "n1", "{\"type\":\"gossip\",\"values\":[]}");
+        Scene scene = new Scene("broadcast", "", List.of("n0", "n1", "n2"), 3, Fault.kinds(), script.history());
+        Verdict verdict = SetFullChecker.of("broadcast").check(scene.history());
+
+        Diagnosis cause = MessageCauses.diagnose(scene, journal, verdict.anomalies(), false).orElseThrow();
+        List<String> stories = Spacetime.stories(scene, journal, cause.leading(BlamedOps.of(verdict, scene.history())));
+
+        assertTrue(cause.text().startsWith("n0 sent 13 to n2 once"), cause::text);
+        assertTrue(stories.get(0).startsWith("What happened to 13: "), stories::toString);
     }
 
     @Test

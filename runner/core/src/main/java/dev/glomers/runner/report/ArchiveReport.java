@@ -18,6 +18,7 @@ import dev.glomers.runner.archive.Reuse;
 import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.RunSummary;
 import dev.glomers.runner.archive.RunTable;
+import dev.glomers.runner.archive.TestedCommits;
 import dev.glomers.runner.report.RenderedSection.RenderedHistory;
 import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.report.format.ProvenanceLines;
@@ -54,13 +55,14 @@ public record ArchiveReport(
     private static final int SHOWN = 50;
 
     private static final int HUNTS_SHOWN = 30;
-    private static final String COMPARISONS = "{*compar*,fidelity}.{html,md}";
+    private static final String COMPARISONS = "*compar*.html";
     private static final DateTimeFormatter DATE =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    /** The newest runs and hunts of an experiment, with the newest run's question, its answer, and its history. */
+    /** The newest runs and hunts of an experiment with one node, with the newest run's question, its answer, and its history. */
     public record Section(
             String name,
+            String title,
             String question,
             List<Answer> answers,
             Optional<Highlight> highlight,
@@ -90,12 +92,25 @@ public record ArchiveReport(
     }
 
     /** The verdict of the newest run on one harness, or of the newest hunt. The link may be empty. */
-    public record Answer(StatusMark mark, String verdict, String origin, String link) {}
+    public record Answer(StatusMark mark, String verdict, String origin, String link) {
+        public static Answer of(ListedRun run) {
+            String verdict = run.brokenProgram().map(it -> it + " ").orElse("")
+                    + RunVerdict.of(run.table()).words();
+            // The two engines may have tested different versions of the user's node.
+            String version = new TestedCommits(run.summary().provenance()).nodes().isEmpty()
+                    ? ""
+                    : SafeText.visible(ProvenanceLines.version(run.summary().provenance())) + ", ";
+            String origin = version + (run.summary().isQuick() ? "quick run on " : "on ") + run.harness() + ", "
+                    + date(run.summary().start());
+            return new Answer(markOf(run), verdict, origin, run.link());
+        }
+    }
 
     /**
      * A run. The link leads to its report, or on a server to its directory; without either, it is empty.
      *
      * @param name {@code <experiment>/<run-id>}, as commands take it
+     * @param configurations see {@link ListedRun#configurationHashes}
      */
     public record Row(
             String name,
@@ -104,7 +119,8 @@ public record ArchiveReport(
             String grade,
             StatusMark mark,
             String remark,
-            List<Link> comparisons) {}
+            List<Link> comparisons,
+            String configurations) {}
 
     public record Link(String text, String href) {}
 
@@ -170,8 +186,9 @@ public record ArchiveReport(
                 .collect(joining(" and "))
                 .replaceFirst("^one", "One");
         ArchiveReport page = empty(archive, reading == Reading.FOR_SERVER, title);
-        byExperiment.forEach(
-                (name, its) -> page.add(name, its, huntsByExperiment.getOrDefault(name, List.of()), reading));
+        byExperiment.forEach((name, its) -> NodeSeries.of(
+                        archive, name, its, huntsByExperiment.getOrDefault(name, List.of()), !page.isLive())
+                .forEach(series -> page.add(series, reading)));
         page.experiments().sort(Comparator.comparingLong(RenderedSection::rank));
         return Assets.render("index.jte", page);
     }
@@ -184,10 +201,13 @@ public record ArchiveReport(
         return count == 0 ? "" : count == 1 ? "one " + what : Plural.of(count, what);
     }
 
-    private void add(String name, List<Path> runs, List<Path> hunts, Reading reading) {
+    private void add(NodeSeries series, Reading reading) {
+        String name = series.id();
+        List<Path> runs = series.runs();
         List<String> stamps = RenderedSection.stampsOf(runs);
-        String stamp = RenderedSection.joined(stamps)
-                + RenderedSection.timesOf(Stream.concat(runs.stream().limit(SHOWN), hunts.stream()));
+        String stamp = series.title()
+                + RenderedSection.joined(stamps)
+                + RenderedSection.timesOf(Stream.concat(runs.stream().limit(SHOWN), series.hunts().stream()));
         Optional<RenderedSection> kept =
                 reading == Reading.CHANGED ? RenderedSection.keptIn(archive, name) : Optional.empty();
         if (kept.isPresent() && kept.get().stamp().equals(stamp)) {
@@ -208,9 +228,10 @@ public record ArchiveReport(
         listed.addAll(part.listed(runs.stream().skip(SHOWN).filter(isNeeded).toList()));
         int older = Math.max(0, (history.isEmpty() ? listed.size() : runs.size()) - SHOWN);
         RenderedHistory shown = history.orElseGet(() -> historyOf(name, listed, stamps));
-        part.sectionOf(name, listed, older, hunts, shown.html()).ifPresent(section -> {
+        part.sectionOf(series, listed, older, shown.html()).ifPresent(section -> {
             RenderedSection rendered = new RenderedSection(
                     name,
+                    series.title(),
                     stamp,
                     Assets.renderPart("indexSection.jte", section),
                     section.answers().get(0).mark(),
@@ -235,7 +256,7 @@ public record ArchiveReport(
 
     private static RenderedHistory historyOf(String name, List<ListedRun> runs, List<String> stamps) {
         List<HistoryChart> charts =
-                History.of(runs).stream().map(HistoryChart::of).toList();
+                History.of(runs).stream().map(HistoryChart::of).sorted(Comparator.comparingInt(HistoryChart::rank)).toList();
         String html = charts.isEmpty() ? "" : Assets.renderPart("runHistory.jte", new Histories(name, charts));
         List<ListedRun> complete = runs.stream()
                 .filter(run -> run.isComplete() && run.summary().planned() > 1)
@@ -267,10 +288,9 @@ public record ArchiveReport(
     }
 
     /** Empty if nothing of the experiment can be read. */
-    private Optional<Section> sectionOf(
-            String name, List<ListedRun> runs, int older, List<Path> ofHunts, String history) {
+    private Optional<Section> sectionOf(NodeSeries series, List<ListedRun> runs, int older, String history) {
         List<Row> rows = runs.stream().limit(SHOWN).map(this::row).toList();
-        List<HuntRow> hunts = ofHunts.stream()
+        List<HuntRow> hunts = series.hunts().stream()
                 .limit(HUNTS_SHOWN)
                 .flatMap(directory ->
                         read(directory, HuntRecord::manifest).map(hunt -> new HuntRow(link(directory), hunt)).stream())
@@ -282,7 +302,7 @@ public record ArchiveReport(
                 ? hunts.get(0).hunt().run().question()
                 : runs.get(0).summary().question();
         return Optional.of(
-                new Section(name, question, answers(runs, hunts), Highlight.of(runs), history, rows, older, hunts));
+                new Section(series.id(), series.title(), question, answers(runs, hunts), Highlight.of(runs), history, rows, older, hunts));
     }
 
     /** The newest run on the simulator and the newest one on Maelstrom, the newer one first. */
@@ -294,13 +314,7 @@ public record ArchiveReport(
 
     private static List<Answer> answers(List<ListedRun> runs, List<HuntRow> hunts) {
         List<Answer> answers = new ArrayList<>();
-        for (ListedRun run : newestOfEachHarness(runs)) {
-            String verdict = run.brokenProgram().map(it -> it + " ").orElse("")
-                    + RunVerdict.of(run.table()).words();
-            String origin = (run.summary().isQuick() ? "quick run on " : "on ") + run.harness() + ", "
-                    + date(run.summary().start());
-            answers.add(new Answer(mark(run), verdict, origin, run.link()));
-        }
+        newestOfEachHarness(runs).stream().map(Answer::of).forEach(answers::add);
         hunts.stream().limit(1).map(HuntRow::answer).forEach(answers::add);
         return answers;
     }
@@ -314,7 +328,7 @@ public record ArchiveReport(
         long met = run.table().met();
         long missed = run.table().count("grade", "missed");
         long unfinished = run.table().count(Outcome.UNFINISHED);
-        StatusMark mark = mark(run);
+        StatusMark mark = markOf(run);
         List<String> remarks = new ArrayList<>();
         String grade = met + missed == 0 ? Numbers.NOTHING : met + "/" + (met + missed);
         if (!run.isComplete()) {
@@ -337,10 +351,11 @@ public record ArchiveReport(
                 grade,
                 mark,
                 String.join(", ", remarks),
-                comparisonsIn(run.directory()));
+                comparisonsIn(run.directory()),
+                run.configurationHashes());
     }
 
-    /** The comparisons that the user has saved in a directory of the archive. */
+    /** The comparisons that the user has saved in a directory of the archive. A browser would show Markdown as raw text. */
     public List<Link> comparisonsIn(Path directory) {
         return IfReadable.get(() -> CellDirectory.list(directory, COMPARISONS)).orElse(List.of()).stream()
                 .filter(Files::isRegularFile)
@@ -349,7 +364,7 @@ public record ArchiveReport(
                 .toList();
     }
 
-    private static StatusMark mark(ListedRun run) {
+    private static StatusMark markOf(ListedRun run) {
         return run.brokenProgram().isPresent()
                 ? StatusMark.BAD
                 : RunVerdict.of(run.table()).mark();

@@ -1,6 +1,7 @@
 package dev.glomers.runner.report;
 
 import dev.glomers.bench.support.store.LogTimes;
+import dev.glomers.bench.support.store.Store;
 import dev.glomers.runner.archive.CellDirectory;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.archive.NodeStorage;
@@ -24,9 +25,10 @@ public final class CellFiles {
 
     private static final List<Link> KNOWN = List.of(
             new Link("store/spacetime.html", "space-time diagram: who sent what to whom, and what went wrong where"),
+            new Link("store/" + Store.TIMELINE, "logs, ops and faults in their order, with times"),
             new Link("store/timeline.html", "timeline: what each client did"),
             new Link("store/messages.svg", "messages diagram: who sent what to whom"),
-            new Link("store/history.txt", "history: every op, for people"),
+            new Link("store/history.txt", "history: every op, without times"),
             new Link("store/history.edn", "history: every op, for programs"),
             new Link("results.edn", "raw results: all that the checkers found"),
             new Link("store/jepsen.log", "the engine's log"),
@@ -44,9 +46,11 @@ public final class CellFiles {
             new Link("store/rate.png", "ops per second over time"),
             new Link("store/realtime-lag.png", "how far polls lag behind the log"),
             new Link("store/unseen.png", "acknowledged messages that no poll has seen"));
-    /** Sorts numbers by value, before other names. */
-    private static final Comparator<String> ORDER = Comparator.comparingInt(
-                    (String name) -> name.matches("\\d+(\\.svg)?") ? name.length() : Integer.MAX_VALUE)
+    private static final Pattern NUMBER = Pattern.compile("\\d+");
+
+    /** Sorts the numbers in names by value: n1, n2, n10. */
+    public static final Comparator<String> ORDER = Comparator.comparing((String name) ->
+                    NUMBER.matcher(name).replaceAll(number -> "0".repeat(Math.max(0, 20 - number.group().length())) + number.group()))
             .thenComparing(Comparator.naturalOrder());
 
     private CellFiles() {}
@@ -82,11 +86,19 @@ public final class CellFiles {
         return links;
     }
 
+    /** The log of each node, with the node as its meaning. */
+    public static List<Link> logs(Path directory) {
+        return in(directory.resolve("store/node-logs")).stream()
+                .filter(name -> PLAIN.matcher(name).matches() && name.matches(".*\\.log(\\.gz)?"))
+                .map(name -> new Link("store/node-logs/" + name, name.substring(0, name.lastIndexOf(".log"))))
+                .toList();
+    }
+
     /** The names in a directory, sorted, with a slash behind those of directories; none if it can't be read. */
     static List<String> in(Path directory) {
         return IfReadable.get(() -> CellDirectory.list(directory, "*")).orElse(List.of()).stream()
                 .map(entry -> entry.getFileName() + (Files.isDirectory(entry) ? "/" : ""))
-                .sorted()
+                .sorted(ORDER)
                 .toList();
     }
 
@@ -133,7 +145,6 @@ public final class CellFiles {
                 .map(name -> name.replace("/", ""))
                 // Files whose names need escaping are skipped. They are still in the directory.
                 .filter(name -> PLAIN.matcher(name).matches())
-                .sorted(ORDER)
                 .toList();
     }
 }

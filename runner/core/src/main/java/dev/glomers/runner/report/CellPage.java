@@ -17,18 +17,23 @@ import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.archive.NodeStorage;
 import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.PackedCells;
+import dev.glomers.runner.archive.Reuse;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.report.analysis.Variation;
+import dev.glomers.runner.report.command.FailureHints;
 import dev.glomers.runner.report.command.TestHints;
 import dev.glomers.runner.report.format.SafeText;
 import dev.glomers.runner.report.format.StatusMark;
 import java.io.RandomAccessFile;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,7 +124,50 @@ public record CellPage(
      */
     public @Nullable String picture() {
         boolean hasPicture = files.stream().anyMatch(file -> file.path().equals(PICTURE));
-        return hasPicture && cell.status() != CellStatus.VALID ? PICTURE + "#value" : null;
+        return hasPicture && cell.status() != CellStatus.VALID ? address(PICTURE) + "#value" : null;
+    }
+
+    /** The address of one of the test's files. The diagram gets the test's name, for its link back. */
+    public String address(String path) {
+        String name = URLEncoder.encode(label, StandardCharsets.UTF_8);
+        return path.equals(PICTURE) ? path + "?test=" + name : path;
+    }
+
+    /** The timeline, and the logs of the nodes that have crashed or hung. */
+    public List<CellFiles.Link> logsOfFailure() {
+        Stream<CellFiles.Link> timeline = files.stream()
+                .filter(file -> file.path().startsWith("store/" + Store.TIMELINE))
+                .map(file -> new CellFiles.Link(file.path(), "All logs, ops and faults, with their times"));
+        Stream<CellFiles.Link> ofNodes = logs().stream()
+                .filter(log -> detail.lastWords().stream().anyMatch(said -> said.node().equals(log.meaning())))
+                .map(log -> new CellFiles.Link(log.path(), "The log of " + log.meaning()));
+        return Stream.concat(ofNodes, timeline).toList();
+    }
+
+    public List<CellFiles.Link> logs() {
+        return CellFiles.logs(Archive.cellFolder(run.directory(), cell.id()));
+    }
+
+    /** The command that prints the logs with their times; empty if the test has not passed, since it then has a timeline and hints. */
+    public String logsCommand() {
+        Path directory = Archive.cellFolder(run.directory(), cell.id());
+        return cell.outcome() == Outcome.PASSED && Files.isDirectory(directory.resolve("store"))
+                ? FailureHints.logs(directory)
+                : "";
+    }
+
+    /** The page of the test from which this one has its result, or else the report of its run. Null if both are gone. */
+    public @Nullable String origin() {
+        String name = Reuse.originOf(run, cell);
+        if (name.equals(Reuse.nameOf(run.manifest()))) {
+            return report();
+        }
+        Path other = run.directory().resolve("../..").resolve(name);
+        String address = "../../../../" + name.replace("%", "%25") + "/";
+        if (Files.exists(Archive.cellFolder(other, cell.id()).resolve(FILE))) {
+            return address + href(cell);
+        }
+        return Files.exists(other.resolve(Reports.HTML)) ? address + Reports.HTML : null;
     }
 
     /** False in the archives of versions that did not record which nodes a fault hit. */

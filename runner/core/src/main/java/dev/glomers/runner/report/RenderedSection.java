@@ -11,14 +11,16 @@ import java.util.stream.Stream;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /**
- * The part of the index for one experiment. The archive keeps it, so that a run need not read all earlier ones.
+ * The part of the index for one {@link NodeSeries}. The archive keeps it, so that a run need not read all earlier ones.
  *
+ * @param name the id of the series
  * @param stamp changes whenever a run or a hunt of the experiment does
  * @param rank a lower one comes first on the page
  * @param problems the runs that could not be read
  */
 public record RenderedSection(
         String name,
+        String title,
         String stamp,
         String html,
         StatusMark mark,
@@ -42,7 +44,7 @@ public record RenderedSection(
         new KnownFiles(archive).keep(keyOf(name), this);
     }
 
-    private static String keyOf(String name) {
+    static String keyOf(String name) {
         return DigestUtils.sha256Hex("index of " + name + " by " + Version.withCommit());
     }
 

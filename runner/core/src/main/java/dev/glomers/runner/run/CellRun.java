@@ -2,12 +2,14 @@ package dev.glomers.runner.run;
 
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.SavedStores;
+import dev.glomers.bench.jepsen.TimelineText;
 import dev.glomers.bench.scenario.FaultScript;
 import dev.glomers.bench.workload.Workloads;
 import dev.glomers.runner.archive.ArchiveException;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.CellWarning;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.PackedStore;
 import dev.glomers.runner.archive.Removal;
 import dev.glomers.runner.archive.RunWriter;
@@ -19,6 +21,7 @@ import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.experiment.RecordedFaults;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -214,10 +217,18 @@ record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
                 test.cell(),
                 context.recorded(test.cell()).inputs(context.writer().directory()),
                 found);
+        addTimeline(test, result);
         saveSpace(test, result);
         context.writer().writeDetail(result.id(), test.result().detail());
         context.writer().writeCell(result);
         return result;
+    }
+
+    private void addTimeline(GradedTest test, CellRecord result) {
+        Path store = context.directoryOf(test.cell()).resolve("store");
+        if (result.outcome() != Outcome.PASSED && Files.isDirectory(store)) {
+            TimelineText.writeInto(store);
+        }
     }
 
     private void saveSpace(GradedTest test, CellRecord result) throws IOException {

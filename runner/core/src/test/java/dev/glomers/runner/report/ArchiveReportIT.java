@@ -22,6 +22,7 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -135,7 +136,7 @@ final class ArchiveReportIT {
 
         for (String step : List.of(
                 "<span class=\"step worse\">maybe worse: a, messages per operation 24 → 31.5 (1.31 ×)</span>",
-                "<span class=\"step\">better: a, messages per operation 31.5 → 12 (0.38 ×)</span>",
+                "<span class=\"step\">maybe better: a, messages per operation 31.5 → 12 (0.38 ×)</span>",
                 "<span class=\"step worse\">worse: a fails since here</span>")) {
             assertEquals(page.indexOf(step), page.lastIndexOf(step), page);
             assertTrue(page.contains(step), page);
@@ -244,6 +245,76 @@ final class ArchiveReportIT {
 
         PageLinks.of(folder.resolve(ArchiveReport.FILE))
                 .forEach(file -> assertTrue(Files.exists(file), file::toString));
+    }
+
+    private static SampleCells ofNode(String test, String command) {
+        return SampleCells.cell(test).with(Map.of("command", command)).expectValid();
+    }
+
+    private List<String> sections() throws IOException {
+        return List.of(page().split("<section class=\"experiment\"", -1)).stream().skip(1).toList();
+    }
+
+    @Test
+    void theResultsOfANodeStandOnlyUnderItsOwnName() throws IOException {
+        new KnownFiles(archive()).create();
+        movedToMaelstrom(run("trial", "?", 1, "a", "b"));
+        run("trial", "?", 1, "a", "b");
+        ArchiveReport.update(archive());
+        runOf(ofNode("a", "once.py").with(Metric.MSGS_PER_OP, 86).ended(CellStatus.INVALID, 1, "lost"));
+
+        String updated = Files.readString(ArchiveReport.update(archive()));
+        List<String> sections = sections();
+
+        assertEquals(page(), updated);
+        assertEquals(2, sections.size());
+        assertTrue(sections.get(0).contains("trial (once.py)") && sections.get(0).contains("invalid"), sections::toString);
+        for (String ofExamples : List.of("Maelstrom", "are valid", "worse")) {
+            assertFalse(sections.get(0).contains(ofExamples), ofExamples);
+        }
+        assertTrue(sections.get(1).contains("trial (example nodes)") && sections.get(1).contains("on Maelstrom"));
+    }
+
+    @Test
+    void newFailuresComeFirstTheChartOpensOnThemAndAllOtherStepsCanBeOpened() throws IOException {
+        for (int run = 0; run < 3; run++) {
+            SampleCells cheap = SampleCells.cell("a").named("a").seeded(1).expectValid();
+            List<SampleCells> cells = new ArrayList<>(List.of(cheap.with(Metric.MSGS_PER_OP, run == 2 ? 900 : 1)));
+            for (String id : List.of("b", "c", "d")) {
+                SampleCells cell = SampleCells.cell(id).named(id).expectValid().with(Metric.MSGS_PER_OP, 7);
+                cells.add(run == 0 ? cell : cell.ended(CellStatus.INVALID, 1, "lost"));
+            }
+            runOf(cells.toArray(SampleCells[]::new));
+        }
+
+        String page = page();
+
+        assertTrue(page.indexOf("worse: b fails since here") < page.indexOf("worse: a, messages"), page);
+        assertTrue(page.contains("<summary>and 2 more steps, with 2 new failures</summary>"), page);
+        assertTrue(page.contains("worse: d fails since here"), page);
+        assertEquals("7, 7, 7", trends().get(0));
+    }
+
+    @Test
+    void aFlakyTestOfAnUnchangedNodeIsAStepOnlyWhileItFails() throws IOException {
+        for (char verdict : "+++-+-+-".toCharArray()) {
+            SampleCells cell = SampleCells.cell("a").expectValid();
+            runOf(verdict == '+' ? cell : cell.ended(CellStatus.INVALID, 1, "lost"));
+        }
+
+        assertEquals(2, page().split(" since here", -1).length);
+    }
+
+    @Test
+    void aRunShowsItsNoteAsTextAndNoMarkdownIsLinked() throws IOException {
+        Path manifest = run("trial", "?", 1, "a").resolve("run.json");
+        Files.writeString(
+                manifest,
+                Files.readString(manifest).replaceFirst("\"git-commit\"", "\"note\": \"Keep <this>.\", $0"));
+        Files.writeString(folder.resolve("comparison.md"), "");
+
+        assertTrue(page().contains("<span class=\"note\">Keep &lt;this&gt;.</span>"), page());
+        assertFalse(page().contains(".md\""));
     }
 
     @Test
@@ -370,7 +441,7 @@ final class ArchiveReportIT {
         assertEquals(
                 List.of(
                         "maybe worse: a, maximum stable latency 140 → 980 ms (7 ×)",
-                        "better: a, messages per operation 40 → 1 (0.025 ×)",
+                        "maybe better: a, messages per operation 40 → 1 (0.025 ×)",
                         "changed: flush 100ms → 1s"),
                 steps);
         assertTrue(page().contains(">20261123T103000Z-" + (step + 1) + ", commit"));

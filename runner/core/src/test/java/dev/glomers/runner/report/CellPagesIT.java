@@ -11,6 +11,7 @@ import dev.glomers.runner.archive.PackedStore;
 import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.archive.SampleDetails;
 import dev.glomers.runner.archive.SampleRuns;
+import dev.glomers.wire.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.ObjectNode;
 
 final class CellPagesIT {
     @TempDir
@@ -93,7 +95,7 @@ final class CellPagesIT {
         Files.writeString(run.resolve("cells/a/store/spacetime.html"), "");
         String page = page(reported(run), "a");
         assertTrue(page.replace("</b>", "").contains(">" + why + "</p>"), page);
-        assertTrue(page.contains("<a href=\"store/spacetime.html#value\">See where it went wrong</a>"), page);
+        assertTrue(page.contains("<a href=\"store/spacetime.html?test=a#value\" target=\"_blank\""), page);
     }
 
     @Test
@@ -117,6 +119,38 @@ final class CellPagesIT {
                 "./glomers run")) {
             assertTrue(page.contains(told), told);
         }
+    }
+
+    @Test
+    void aCrashLinksToItsLogAndLogsAreInTheOrderOfTheirNodes() throws IOException {
+        SampleCells cell = SampleCells.cell("a").ended(CellStatus.CRASHED, 255, "The node panicked.");
+        Path run = SampleRuns.write(archive(), "trial", "?", List.of(cell), 1);
+        Archive.addDetail(run, "a", SampleDetails.crashed());
+        Path logs = Files.createDirectories(run.resolve("cells/a/store/node-logs"));
+        for (String file : List.of("n10.log", "n1.log", "n2.log", "../timeline.txt")) {
+            Files.writeString(logs.resolve(file), "");
+        }
+
+        String page = page(reported(run), "a");
+
+        String top = page.substring(0, page.indexOf("</section>"));
+        assertTrue(top.contains("<a href=\"store/node-logs/n1.log\">The log of n1</a>"), top);
+        assertTrue(top.contains("<a href=\"store/timeline.txt\">"), top);
+        assertTrue(page.replaceAll("<[^>]*>", "").contains("The log of each node: n1 n2 n10"), page);
+    }
+
+    @Test
+    void aReusedTestSaysSoAtTheTopAndLinksToTheTestThatRan() throws IOException {
+        Path first = reported(SampleRuns.write(archive(), "trial", "?", List.of(SampleCells.cell("a")), 1));
+        Path second = SampleRuns.write(archive(), "trial", "?", List.of(SampleCells.cell("a")), 1);
+        String name = "trial/" + first.getFileName();
+        Path record = second.resolve("cells/a/cell.json");
+        Files.writeString(record, ((ObjectNode) Json.parse(Files.readString(record))).put("reusedFrom", name).toString());
+
+        String page = page(reported(second), "a");
+
+        String link = "<a href=\"../../../../" + name + "/cells/a/cell.html\">" + name + "</a>";
+        assertTrue(page.substring(0, page.indexOf("</section>")).contains(link), page);
     }
 
     @Test

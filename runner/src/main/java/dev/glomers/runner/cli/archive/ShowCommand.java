@@ -82,6 +82,7 @@ public final class ShowCommand extends ArchiveCommand {
 
     private void showHistory(Path run) {
         ExperimentHistory.of(Archive.around(run), Archive.experimentOf(run), err())
+                .withNodeOf(run)
                 .print(terminal(), comparison.metrics());
     }
 

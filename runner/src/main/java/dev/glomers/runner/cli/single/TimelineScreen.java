@@ -1,20 +1,17 @@
 package dev.glomers.runner.cli.single;
 
 import dev.glomers.bench.jepsen.TimelineEntry;
-import dev.glomers.checkers.text.ControlCharacters;
-import dev.glomers.checkers.text.Secrets;
+import dev.glomers.bench.jepsen.TimelineText;
 import dev.glomers.runner.cli.common.Terminal;
 import dev.glomers.runner.cli.common.Terminal.Style;
-import java.math.BigDecimal;
 import java.util.List;
-import java.util.Locale;
 
-/** Prints the entries of a timeline in four columns: time, node, kind and text. */
+/** Prints the entries of a timeline. */
 final class TimelineScreen {
     private static final int BUFFERED_CHARACTERS = 1 << 14;
 
     private final Terminal terminal;
-    private final String columns;
+    private final TimelineText text;
     private final StringBuilder buffer = new StringBuilder();
     private long entries;
 
@@ -25,24 +22,13 @@ final class TimelineScreen {
 
     TimelineScreen(Terminal terminal, List<String> nodes) {
         this.terminal = terminal;
-        int width = Math.max(1, nodes.stream().mapToInt(String::length).max().orElse(1));
-        this.columns = "%11s  %-" + width + "s  %-7s  ";
+        this.text = new TimelineText(nodes);
     }
 
     /** @throws ClosedOutput if the reader has gone */
     void print(TimelineEntry entry) {
         entries++;
-        String time = entry.micros().isPresent()
-                ? BigDecimal.valueOf(entry.micros().getAsLong(), 6).toPlainString() + "s"
-                : "?";
-        String node = entry.node().isEmpty() ? "-" : Terminal.printable(entry.node());
-        String beginning =
-                String.format(Locale.ROOT, columns, time, node, entry.kind().label());
-        // Each line has the columns, so that no text of a node can pass for another entry.
-        for (String line :
-                ControlCharacters.escaped(Secrets.maskOutput(entry.text())).split("\n", -1)) {
-            buffer.append(styled(entry, beginning + line)).append('\n');
-        }
+        text.lines(entry).forEach(line -> buffer.append(styled(entry, line)).append('\n'));
         if (buffer.length() >= BUFFERED_CHARACTERS) {
             flush();
         }

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** All runs of an experiment, as the terminal shows their histories. */
+/** All runs of an experiment, newest first, as the terminal shows their histories. */
 public record ExperimentHistory(Archive archive, String experiment, List<ListedRun> runs) {
     /** @param err gets a warning for each run that cannot be read */
     public static ExperimentHistory of(Archive archive, String experiment, PrintWriter err) {
@@ -27,12 +27,25 @@ public record ExperimentHistory(Archive archive, String experiment, List<ListedR
         return new ExperimentHistory(archive, experiment, runs);
     }
 
-    /** @param metrics empty for those of the experiment's report */
+    /** Only the runs with the node of this one. */
+    public ExperimentHistory withNodeOf(Path run) {
+        return ListedRun.byNode(runs).stream()
+                .filter(some -> some.stream().anyMatch(it -> it.directory().endsWith(run.getFileName())))
+                .findFirst()
+                .map(some -> new ExperimentHistory(archive, experiment, some))
+                .orElse(this);
+    }
+
+    /**
+     * Prints the histories of the node in the newest run.
+     *
+     * @param metrics empty for those of the experiment's report
+     */
     public void print(Terminal terminal, List<Metric> metrics) {
-        List<History> histories = History.of(runs);
+        List<History> histories = runs.isEmpty() ? List.of() : History.of(ListedRun.byNode(runs).get(0));
         if (histories.isEmpty()) {
             throw new UserError("--by run: found no two runs of " + experiment
-                    + " with the same engine and clock. Run the experiment again.");
+                    + " with the same node, engine and clock. Run the experiment again.");
         }
         terminal.title(runs.get(0).summary().question());
         histories.forEach(history -> new HistoryScreen(terminal, history).print(metrics));

@@ -12,8 +12,8 @@ import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.report.format.SafeText;
 import dev.glomers.runner.report.format.StatusMark;
 import dev.glomers.runner.report.index.History;
+import dev.glomers.runner.report.index.RunChanges;
 import dev.glomers.runner.report.index.RunStep;
-import dev.glomers.runner.report.index.StepSearch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,7 @@ public record HistoryScreen(Terminal terminal, History history) {
 
     /** @param chosen empty for a table of the report's metrics, and the steps of all key metrics */
     public void print(List<Metric> chosen) {
-        List<RunStep> steps = new StepSearch(history).find(chosen.isEmpty() ? history.metrics() : chosen);
+        List<RunStep> steps = history.steps(chosen.isEmpty() ? history.metrics() : chosen);
         List<Integer> runs = history.thinned(MAX_RUNS, steps);
         List<String> all = history.configurations();
         List<String> configurations = Stream.concat(steps.stream().map(RunStep::configuration), all.stream())
@@ -49,10 +49,10 @@ public record HistoryScreen(Terminal terminal, History history) {
         if (steps.isEmpty()) {
             terminal.text("No step was found.");
         }
-        RunStep.remarks(steps).forEach((run, remarks) -> {
-            terminal.text("Since " + history.runs().get(run).label() + ":");
-            remarks.forEach(remark -> terminal.detail(remark.text()));
-        });
+        for (RunChanges changes : RunChanges.of(steps)) {
+            terminal.text("Since " + history.runs().get(changes.run()).label() + ":");
+            changes.lines(Integer.MAX_VALUE).forEach(terminal::detail);
+        }
     }
 
     /** A row for each of these runs, with its means, and the ratio of each step. */

@@ -42,19 +42,25 @@ public final class MessageCauses {
      */
     public static Optional<String> find(
             Scene scene, MessageJournal journal, List<Anomaly> anomalies, boolean areServers) {
+        return diagnose(scene, journal, anomalies, areServers).map(Diagnosis::text);
+    }
+
+    /** The same, with the value that the cause tells of. */
+    public static Optional<Diagnosis> diagnose(
+            Scene scene, MessageJournal journal, List<Anomaly> anomalies, boolean areServers) {
         MessageCauses causes = new MessageCauses(scene, journal, anomalies);
         boolean isOpaque = areServers
                 || journal.messages().stream()
                         .anyMatch(message -> message.packet().isSegment());
-        Optional<Sentences> blocked = new BlockedNodes(scene, journal).advice();
-        Optional<Sentences> cause = isOpaque
+        Optional<Diagnosis> blocked = new BlockedNodes(scene, journal).advice().map(Diagnosis::of);
+        return isOpaque
                 ? blocked.or(() -> causes.ofSet().abandoned())
                 : new JoinedRequests(causes.traffic)
                         .find()
                         .or(causes::ofFailedRequests)
+                        .map(Diagnosis::of)
                         .or(() -> blocked)
                         .or(causes::ofWrongResults);
-        return cause.map(Sentences::text);
     }
 
     private Optional<Sentences> ofFailedRequests() {
@@ -90,24 +96,25 @@ public final class MessageCauses {
         return wrongResults().limit(Anomaly.MAX_PER_KIND).flatMap(anomaly -> anomaly.finding().missing().stream());
     }
 
-    private Optional<Sentences> ofWrongResults() {
+    private Optional<Diagnosis> ofWrongResults() {
         if (scene.name().equals("g-counter") || scene.name().equals("pn-counter")) {
             return wrongRequests()
                     .flatMap(read -> CounterCauses.find(traffic, read).stream())
                     .findFirst()
-                    .or(() -> CounterCauses.overflow(traffic));
+                    .or(() -> CounterCauses.overflow(traffic))
+                    .map(Diagnosis::of);
         }
         // Wrong polls can keep the checker of logs from reaching any verdict.
         if (wrongResults().findAny().isEmpty() && !scene.name().equals("kafka")) {
             return Optional.empty();
         }
         return switch (scene.name()) {
-            case "unique-ids" -> IdCauses.find(traffic);
+            case "unique-ids" -> IdCauses.find(traffic).map(Diagnosis::of);
             case "broadcast", "g-set" -> ofSet().find();
-            case "kafka" -> ofLog();
+            case "kafka" -> ofLog().map(Diagnosis::of);
             case "txn-rw-register", "txn-list-append" ->
-                new TxnCauses(traffic, anomalies).find().or(this::inService).or(this::ofMissedWrite);
-            default -> inService().or(() -> ofSet().abandoned());
+                new TxnCauses(traffic, anomalies).find().or(this::inService).or(this::ofMissedWrite).map(Diagnosis::of);
+            default -> inService().map(Diagnosis::of).or(() -> ofSet().abandoned());
         };
     }
 

@@ -28,7 +28,7 @@ record SetCauses(TestTraffic traffic, List<MissingValue> lost) {
     private static final int MAX_SAMPLED_VALUES = 12;
 
     /** Needs the reads of Maelstrom's workloads. A node that drops a value also stops sending it, so that comes first. */
-    Optional<Sentences> find() {
+    Optional<Diagnosis> find() {
         if (traffic.usesServices()) {
             return first(this::inService).or(this::abandoned);
         }
@@ -43,8 +43,10 @@ record SetCauses(TestTraffic traffic, List<MissingValue> lost) {
                                 traffic, silence.dest() + " answered a read without " + missing.value()))));
     }
 
-    private Optional<Sentences> first(Function<MissingValue, Optional<Sentences>> explain) {
-        return lost.stream().flatMap(missing -> explain.apply(missing).stream()).findFirst();
+    private Optional<Diagnosis> first(Function<MissingValue, Optional<Sentences>> explain) {
+        return lost.stream()
+                .flatMap(missing -> explain.apply(missing).map(cause -> Diagnosis.about(missing, cause)).stream())
+                .findFirst();
     }
 
     private Trail trail(MissingValue missing) {
@@ -225,8 +227,8 @@ record SetCauses(TestTraffic traffic, List<MissingValue> lost) {
      * Finds a value whose last messages were lost, in any workload. A response is blamed for the end of the retries only if
      * no value was given up without one.
      */
-    Optional<Sentences> abandoned() {
-        Optional<Sentences> afterResponse = Optional.empty();
+    Optional<Diagnosis> abandoned() {
+        Optional<Diagnosis> afterResponse = Optional.empty();
         for (MissingValue missing : lost) {
             Trail trail = trail(missing);
             Set<String> unsure = new TreeSet<>();
@@ -242,12 +244,13 @@ record SetCauses(TestTraffic traffic, List<MissingValue> lost) {
             if (response.isEmpty() || trail.backsOff(last) || !traffic.habits().keepsSendingAfter(last)) {
                 // A node that repeats other values already knows how to resend.
                 boolean isException = trail.wasSentOnce(last) && retryIntervalNanos(last, missing) > 0;
-                return Optional.of(isException ? Hint.none(loss.cause()) : loss);
+                return Optional.of(Diagnosis.about(missing, isException ? Hint.none(loss.cause()) : loss));
             }
             String type = TestTraffic.shown(response.get().type());
             String end = "%s did not send it again after a %s from %s".formatted(last.src(), type, last.dest());
-            afterResponse = afterResponse.or(() -> Optional.of(Hint.ACKNOWLEDGE_OWN_VALUES.after(
-                    Sentences.firstSentence(Sentences.sentence(loss.cause())) + " " + end)));
+            Sentences cause = Hint.ACKNOWLEDGE_OWN_VALUES.after(
+                    Sentences.firstSentence(Sentences.sentence(loss.cause())) + " " + end);
+            afterResponse = afterResponse.or(() -> Optional.of(Diagnosis.about(missing, cause)));
         }
         return afterResponse;
     }

@@ -112,8 +112,7 @@ final class StoreWriter implements SessionObserver, AutoCloseable {
     @Override
     public void timeBegins() {
         hasTimeBegun = true;
-        attempt().analysis.journal().begin();
-        attempt().analysis.lines().begin();
+        attempt().analysis.events().begin();
     }
 
     @Override
@@ -125,7 +124,7 @@ final class StoreWriter implements SessionObserver, AutoCloseable {
     public void warn(String node, String line) {
         attempt().logs.warn(line);
         if (!node.isEmpty()) {
-            attempt().analysis.lines().add(node, Sentences.onOneLine(line), true);
+            attempt().analysis.events().lines().add(node, Sentences.onOneLine(line), true);
         }
     }
 
@@ -150,13 +149,13 @@ final class StoreWriter implements SessionObserver, AutoCloseable {
     @Override
     public void sent(Packet packet) {
         logIf(request.plan().settings().logging().sentMessages(), ":send ", packet);
-        attempt().analysis.journal().sent(packet);
+        attempt().analysis.events().sent(packet);
     }
 
     @Override
     public void received(Packet packet) {
         logIf(request.plan().settings().logging().receivedMessages(), ":recv ", packet);
-        attempt().analysis.journal().received(packet);
+        attempt().analysis.events().received(packet);
     }
 
     private void logIf(boolean isLogged, String what, Packet packet) {
@@ -168,7 +167,7 @@ final class StoreWriter implements SessionObserver, AutoCloseable {
     @Override
     public NodeLog nodeLog(String id) throws IOException {
         NodeLogFile file = attempt().logs.nodeLog(id, fullLogs::add);
-        LogLines lines = attempt().analysis.lines();
+        LogLines lines = attempt().analysis.events().lines();
         return line -> {
             file.line(line);
             lines.add(id, line, false);
@@ -239,6 +238,7 @@ final class StoreWriter implements SessionObserver, AutoCloseable {
     public void close() throws IOException {
         if (attempt != null) {
             attempt().analysis.awaitPictures();
+            attempt().analysis.events().close();
             attempt().logs.close();
         }
     }

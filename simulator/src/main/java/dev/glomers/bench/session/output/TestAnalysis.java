@@ -8,15 +8,16 @@ import dev.glomers.bench.explain.Cost;
 import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.explain.Explanation.Kind;
 import dev.glomers.bench.explain.causes.Costs;
+import dev.glomers.bench.explain.causes.Diagnosis;
 import dev.glomers.bench.explain.causes.MessageCauses;
 import dev.glomers.bench.explain.causes.UndoneTasks;
 import dev.glomers.bench.explain.stacks.PreemptionText;
 import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.picture.MessageJournal;
+import dev.glomers.bench.picture.OverflowFile;
 import dev.glomers.bench.result.ObservedKinds;
 import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.session.Session;
-import dev.glomers.bench.session.recording.LogLines;
 import dev.glomers.bench.session.recording.RaceExplanation;
 import dev.glomers.bench.support.store.Store;
 import dev.glomers.checkers.Anomaly;
@@ -42,8 +43,8 @@ final class TestAnalysis {
     private final Store store;
     private final StoreDetail detail;
     private final StoreLogs logs;
+    private final TestEvents events;
     private final MessageJournal journal;
-    private final LogLines lines;
     private Optional<TestPictures.Pending> drawing = Optional.empty();
 
     TestAnalysis(PreparedTest request, Session session, Store store, StoreDetail detail, StoreLogs logs) {
@@ -52,18 +53,15 @@ final class TestAnalysis {
         this.store = store;
         this.detail = detail;
         this.logs = logs;
-        this.journal = new MessageJournal(session::elapsedNanos);
-        this.lines = new LogLines(session::elapsedNanos);
+        this.events = new TestEvents(
+                session::elapsedNanos,
+                detail == StoreDetail.FOR_HUNT ? Optional.empty() : Optional.of(new OverflowFile(store.directory())));
+        this.journal = events.journal();
     }
 
-    /** Takes the messages for the pictures. */
-    MessageJournal journal() {
-        return journal;
-    }
-
-    /** Takes the nodes' lines for the pictures. */
-    LogLines lines() {
-        return lines;
+    /** Takes the messages and the nodes' lines for the pictures. */
+    TestEvents events() {
+        return events;
     }
 
     /** If Maelstrom's pictures are needed whatever the verdict is, they are drawn while the checkers run. */
@@ -150,7 +148,11 @@ final class TestAnalysis {
         List<Explanation> found = new ArrayList<>(race(result));
         // The messages of a muted node are missing for that reason alone.
         if (found.isEmpty() && isTraceable && result.evidence().muted().isEmpty()) {
-            found.addAll(trace(scene, pictured, result.evidence().areServers()));
+            Optional<Diagnosis> diagnosis = diagnose(scene, pictured, result.evidence().areServers());
+            if (diagnosis.isPresent()) {
+                found.add(new Explanation(Kind.TRACE, diagnosis.get().text()));
+                blames = diagnosis.get().leading(blames);
+            }
         }
         List<String> causes = found.stream().map(Explanation::text).toList();
         found.addAll(explanations(Kind.PICTURE, EvidenceFiles.write(scene, pictured, store.directory())));
@@ -181,16 +183,13 @@ final class TestAnalysis {
     }
 
     /** Nodes can send anything, and a verdict matters more than its cause. */
-    private List<Explanation> trace(Scene scene, Verdict verdict, boolean areServers) {
+    private Optional<Diagnosis> diagnose(Scene scene, Verdict verdict, boolean areServers) {
         try {
             List<Anomaly> anomalies = StoredResults.anomalies(verdict, scene.history());
-            return explanations(
-                    Kind.TRACE,
-                    MessageCauses.find(scene, journal, anomalies, areServers).stream()
-                            .toList());
+            return MessageCauses.diagnose(scene, journal, anomalies, areServers);
         } catch (RuntimeException e) {
             logs.warn("The messages could not be searched for a cause: " + e);
-            return List.of();
+            return Optional.empty();
         }
     }
 
@@ -199,7 +198,7 @@ final class TestAnalysis {
         PreemptionText preemptions = new PreemptionText(
                 result.hasFoundNothing() ? List.of() : session.preemptions().held());
         return new TestPictures(scene, journal, store)
-                .drawSpacetime(preemptions.addTo(lines.all()), blames, logs::warn);
+                .drawSpacetime(preemptions.addTo(events.lines().all()), blames, events.overflow(), logs::warn);
     }
 
     private List<Explanation> race(TestResult result) {

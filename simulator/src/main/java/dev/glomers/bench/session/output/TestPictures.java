@@ -2,6 +2,7 @@ package dev.glomers.bench.session.output;
 
 import dev.glomers.bench.picture.LogLine;
 import dev.glomers.bench.picture.MessageJournal;
+import dev.glomers.bench.picture.Overflow;
 import dev.glomers.bench.picture.Spacetime;
 import dev.glomers.bench.support.store.Store;
 import dev.glomers.checkers.CrashSafeChecker;
@@ -54,9 +55,9 @@ record TestPictures(Scene scene, MessageJournal journal, Store store) {
      * A failure only causes a warning, since Jepsen has no such check. Returns what happened to the values that the
      * errors name.
      */
-    List<String> drawSpacetime(List<LogLine> lines, List<Finding> blames, Consumer<String> warn) {
+    List<String> drawSpacetime(List<LogLine> lines, List<Finding> blames, Overflow overflow, Consumer<String> warn) {
         try {
-            Spacetime run = new Spacetime(scene, journal, lines, blames);
+            Spacetime run = new Spacetime(scene, journal, lines, blames, overflow);
             run.writeInto(store.directory());
             return run.stories();
         } catch (IOException | RuntimeException e) {

@@ -36,7 +36,7 @@ public final class Recording implements SessionObserver {
     private @Nullable Session session;
     private DeliveryRecorder deliveries = new DeliveryRecorder();
     private MessageJournal messages = new MessageJournal(this::elapsedNanos);
-    private LogLines lines = new LogLines(this::elapsedNanos);
+    private LogLines lines = new LogLines(this::elapsedNanos, Optional.empty());
     private boolean keepsDelays;
     private boolean keepsMessages;
     private boolean findsAllWarnings;
@@ -129,7 +129,7 @@ public final class Recording implements SessionObserver {
         last.clear();
         ops.clear();
         messages = new MessageJournal(this::elapsedNanos);
-        lines = new LogLines(this::elapsedNanos);
+        lines = new LogLines(this::elapsedNanos, Optional.empty());
         if (keepsDelays) {
             deliveries = setup.recordDeliveries();
         }

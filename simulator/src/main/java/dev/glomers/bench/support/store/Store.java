@@ -16,6 +16,9 @@ import java.util.Objects;
  * {@code store/latest}, {@code store/current} and {@code store/<test>/latest}.
  */
 public record Store(Path directory) {
+    /** The logs, ops and faults with their times, which a run adds to the store of a test that has not passed. */
+    public static final String TIMELINE = "timeline.txt";
+
     /**
      * Creates {@code store/TEST/TIME/} in the base, and the links. If it exists, the time gets {@code -2}, {@code -3}
      * and so on.

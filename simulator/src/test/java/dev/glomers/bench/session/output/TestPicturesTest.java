@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.picture.MessageJournal;
+import dev.glomers.bench.picture.Overflow;
 import dev.glomers.bench.support.store.Store;
 import dev.glomers.checkers.Validity;
 import dev.glomers.checkers.Verdict;
@@ -85,7 +86,7 @@ class TestPicturesTest {
         Files.createDirectory(store.directory().resolve("spacetime.html"));
         List<String> warnings = new ArrayList<>();
         Scene scene = new Scene("echo", "", List.of("n0"), 1, List.of(), new History(List.of()));
-        new TestPictures(scene, new MessageJournal(() -> 0), store).drawSpacetime(List.of(), List.of(), warnings::add);
+        new TestPictures(scene, new MessageJournal(() -> 0), store).drawSpacetime(List.of(), List.of(), Overflow.NONE, warnings::add);
         assertEquals(1, warnings.size());
         assertTrue(warnings.get(0).startsWith("spacetime.html could not be drawn: "), warnings::toString);
     }

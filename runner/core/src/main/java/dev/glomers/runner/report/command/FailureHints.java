@@ -59,9 +59,14 @@ public final class FailureHints {
         return hints;
     }
 
+    /** The command that prints the timeline of a test. */
+    public static String logs(Path test) {
+        return TestHints.command("logs", test, List.of());
+    }
+
     /** @param canDebug only processes can be debugged, and only if a replay in virtual time repeats the failure */
     private static List<Hint> of(Path failure, boolean canDebug) {
-        Hint logs = hint("Read its logs", "logs", failure);
+        Hint logs = new Hint("Read its logs", logs(failure));
         return canDebug ? List.of(logs, hint("Debug it", "debug", failure)) : List.of(logs);
     }
 

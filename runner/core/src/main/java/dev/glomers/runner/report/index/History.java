@@ -15,6 +15,7 @@ import dev.glomers.runner.report.analysis.CaseSummary;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.answer.Alternative;
 import dev.glomers.runner.report.effects.Sample;
+import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.report.format.ProvenanceLines;
 import dev.glomers.runner.report.format.SafeText;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * All runs of an experiment whose metrics can be compared, because they had the same engine and clock.
+ * All runs of an experiment with one node whose metrics can be compared, because they had the same engine and clock.
  *
  * @param runs oldest first, but each commit before its known descendants
  */
@@ -103,7 +104,11 @@ public record History(List<Entry> runs) {
         }
     }
 
-    /** The histories with at least two runs. That with the newest run comes first. */
+    /**
+     * The histories with at least two runs. That with the newest run comes first.
+     *
+     * @param newestFirst the runs of one node, as {@link TestedNodes#divide} finds them
+     */
     public static List<History> of(List<ListedRun> newestFirst) {
         List<Entry> all = newestFirst.parallelStream()
                 .filter(any -> newestFirst.size() > 1)
@@ -144,6 +149,25 @@ public record History(List<Entry> runs) {
                 .toList();
         return IntStream.range(0, runs.size())
                 .filter(index -> index == 0 || !origins.apply(index).equals(origins.apply(index - 1)));
+    }
+
+    /** The steps of the verdicts, and those of these metrics. */
+    public List<RunStep> steps(List<Metric> metrics) {
+        Stream<RunStep> ofVerdicts = configurations().stream().flatMap(id -> new VerdictSteps(this, id).find().stream());
+        return Stream.concat(ofVerdicts, new StepSearch(this).find(metrics).stream())
+                .toList();
+    }
+
+    /** The parameters of a configuration that differ between two runs, as in {@code rate 100 → 50}. */
+    List<String> changedOptions(String configuration, int previous, int run) {
+        CellRecord before = runs.get(previous).repeats(configuration).get(0);
+        CellRecord after = runs.get(run).repeats(configuration).get(0);
+        return Stream.of(before, after)
+                .flatMap(cell -> cell.parameters().keySet().stream())
+                .distinct()
+                .filter(name -> !CellGroup.REPETITION.contains(name) && Axes.varies(List.of(before, after), name))
+                .map(name -> name + " " + Axes.value(before, name) + " → " + Axes.value(after, name))
+                .toList();
     }
 
     /** {@code 30 runs on the simulator}. */

@@ -1,5 +1,7 @@
 package dev.glomers.runner.report.index;
 
+import dev.glomers.runner.archive.Archive;
+import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.HarnessKind;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.archive.Outcome;
@@ -9,7 +11,9 @@ import dev.glomers.runner.archive.RunSummary;
 import dev.glomers.runner.archive.RunTable;
 import dev.glomers.runner.report.format.SafeText;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * A run on the index.
@@ -21,6 +25,23 @@ public record ListedRun(Path directory, String address, String link, RunTable ta
 
     public RunSummary summary() {
         return table.summary();
+    }
+
+    /** Divides the runs of an experiment by their nodes. */
+    public static List<List<ListedRun>> byNode(List<ListedRun> runs) {
+        return TestedNodes.divide(
+                runs,
+                run -> IfReadable.get(() -> TestedNodes.of(Archive.manifest(run.directory)))
+                        .orElse(TestedNodes.UNKNOWN));
+    }
+
+    /** A short hash for each configuration that has run. Two runs can be compared if they share one. */
+    public String configurationHashes() {
+        return measurements().stream()
+                .flatMap(run -> CellGroup.of(run.cells()).stream())
+                .filter(group -> group.cells().stream().anyMatch(test -> test.status().isStarted()))
+                .map(group -> Integer.toUnsignedString((summary().experiment() + "/" + group.id()).hashCode(), Character.MAX_RADIX))
+                .collect(Collectors.joining(" "));
     }
 
     /** The harness without its version. */

@@ -1,6 +1,5 @@
 package dev.glomers.runner.report.index;
 
-import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.RunClock;
@@ -9,7 +8,6 @@ import dev.glomers.runner.report.effects.ChangeRule;
 import dev.glomers.runner.report.effects.Contrast;
 import dev.glomers.runner.report.effects.MetricChange;
 import dev.glomers.runner.report.effects.Sample;
-import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.report.format.Numbers;
 import dev.glomers.runner.support.statistics.Steps;
 import java.util.ArrayList;
@@ -21,7 +19,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Finds the steps of the metrics in a history. {@link Steps} and neighbouring runs only show where a level may move.
@@ -70,7 +67,7 @@ public record StepSearch(History history) {
                         Optional.of(change),
                         change.isRise() == metric.lessIsBetter(),
                         words,
-                        options(each.configuration(), each.previous(), each.run())));
+                        history.changedOptions(each.configuration(), each.previous(), each.run())));
             }
         }
         return steps;
@@ -128,16 +125,5 @@ public record StepSearch(History history) {
             point.sample().bySeed().forEach((seed, value) -> tests.put(point.run() + " " + seed, value));
         }
         return new Sample(tests);
-    }
-
-    private List<String> options(String configuration, int previous, int run) {
-        CellRecord before = repeats(previous, configuration).get(0);
-        CellRecord after = repeats(run, configuration).get(0);
-        return Stream.of(before, after)
-                .flatMap(cell -> cell.parameters().keySet().stream())
-                .distinct()
-                .filter(name -> !CellGroup.REPETITION.contains(name) && Axes.varies(List.of(before, after), name))
-                .map(name -> name + " " + Axes.value(before, name) + " → " + Axes.value(after, name))
-                .toList();
     }
 }

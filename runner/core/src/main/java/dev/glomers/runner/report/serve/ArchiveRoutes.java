@@ -1,5 +1,6 @@
 package dev.glomers.runner.report.serve;
 
+import dev.glomers.bench.picture.SpacetimeScript;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.ArchiveException;
 import dev.glomers.runner.archive.DirectoryName;
@@ -34,6 +35,8 @@ record ArchiveRoutes(Archive archive, ServedFiles servedFiles) {
     private static final String PLAIN_TEXT = "text/plain; charset=utf-8";
     private static final String DOWNLOAD = "application/octet-stream";
     private static final int PROBED_BYTES = 4_096;
+    /** Several times what Glomers writes. */
+    private static final int MAX_DIAGRAM_BYTES = 64 << 20;
     /** How often a browser reloads the page of a run that has not ended. */
     private static final String REFRESH_SECONDS = "3";
     /** Browsers unpack and show these. Other packed files, such as the data of nodes, are downloads. */
@@ -106,10 +109,19 @@ record ArchiveRoutes(Archive archive, ServedFiles servedFiles) {
         String name = String.valueOf(file.getFileName());
         String policy =
                 servedFiles.depth(file) <= DEPTH_OF_REPORTS ? Response.REPORT_POLICY : Response.UNTRUSTED_POLICY;
+        if (name.equals("spacetime.html") && Files.size(file) <= MAX_DIAGRAM_BYTES) {
+            return Response.page(SpacetimeScript.renewIn(textOf(file)), policy);
+        }
         if (PACKED_TEXT.matcher(name).matches()) {
             return Response.file(file, PLAIN_TEXT, policy).with("Content-Encoding", "gzip");
         }
         return Response.file(file, TYPES.getOrDefault(extension(name), isBinary(file) ? DOWNLOAD : PLAIN_TEXT), policy);
+    }
+
+    private static String textOf(Path page) throws IOException {
+        try (InputStream in = Response.open(page)) {
+            return new String(in.readNBytes(MAX_DIAGRAM_BYTES), StandardCharsets.UTF_8);
+        }
     }
 
     /** Guesses from the beginning, as git does. A log is text even if a node has written binary data into it. */

@@ -8,6 +8,7 @@ import dev.glomers.runner.archive.DirectoryName;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.RunTable;
+import dev.glomers.runner.report.CellFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +50,7 @@ public record DirectoryPage(List<String> names, String progress, String report, 
         List<String> names = CellDirectory.list(directory, "*").stream()
                 .map(file -> String.valueOf(file.getFileName()))
                 .filter(name -> !ServedFiles.isHidden(name))
-                .sorted()
+                .sorted(CellFiles.ORDER)
                 .toList();
         List<Entry> entries = new ArrayList<>();
         for (String name : names.subList(0, Math.min(MAX_ENTRIES, names.size()))) {

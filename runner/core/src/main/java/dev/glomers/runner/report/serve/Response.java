@@ -2,6 +2,7 @@ package dev.glomers.runner.report.serve;
 
 import dev.glomers.bench.picture.SpacetimeScript;
 import dev.glomers.runner.archive.PackedStore.PackedPage;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -76,13 +77,16 @@ record Response(int status, Map<String, String> headers, IOConsumer<OutputStream
 
     static Response file(Path file, String type, String policy) {
         IOConsumer<OutputStream> body = out -> {
-            try (InputStream in = PackedPage.is(file)
-                    ? PackedPage.open(file)
-                    : Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
+            try (InputStream in = open(file)) {
                 in.transferTo(out);
             }
         };
         return of(200, type, body).with("Content-Security-Policy", policy);
+    }
+
+    /** Unpacks a packed page, whose own script for that may not run. */
+    static InputStream open(Path file) throws IOException {
+        return PackedPage.is(file) ? PackedPage.open(file) : Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS);
     }
 
     static Response moved(String address) {

@@ -14,24 +14,31 @@ function comparisonOf(base, run, isServed) {
 
 function startPicking() {
   const rows = [...document.querySelectorAll("tr[data-run]")], bar = document.getElementById("picked");
-  if (rows.length < 2) return;
+  const configurations = new Map(rows.map(row => [row, new Set(row.dataset.configurations.split(" ").filter(Boolean))]));
+  const areComparable = (one, other) => one !== other && [...configurations.get(one)].some(each => configurations.get(other).has(each));
+  const offered = rows.filter(row => rows.some(other => areComparable(row, other)));
+  if (offered.length === 0) return;
+  const address = addressPart("compare", "");
   let picked = [];
-  const pick = (row, isChecked) => {
-    // A third run replaces the one that was selected first.
-    picked = (isChecked ? [...picked, row] : picked.filter(other => other !== row)).slice(-2);
-    rows.forEach(each => { each.querySelector("input").checked = picked.includes(each); });
-    // Run ids begin with their time, and the older run is the base.
-    const id = name => name.slice(name.indexOf("/"));
-    const [base, run] = picked.map(each => each.dataset.run).sort((one, other) => id(one).localeCompare(id(other), "en", {numeric: true}));
-    bar.hidden = picked.length === 0;
-    bar.replaceChildren(...(run ? comparisonOf(base, run, bar.dataset.served === "true") : [element("p", {}, "Select a second run to compare.")]));
-    startCommands();
-  };
-  for (const row of rows) {
-    const label = `compare ${row.dataset.run}`;
-    row.firstElementChild.prepend(element("input", {type: "checkbox", "aria-label": label, onchange: event => pick(row, event.target.checked)}));
+  /** A run replaces the one that was selected first, and any with which it has no test in common. */
+  const withRun = (earlier, row) => [...earlier.filter(other => areComparable(row, other)), row].slice(-2);
+  for (const row of offered) {
+    const onchange = event => address.choose({
+      run: (event.target.checked ? withRun(picked, row) : picked.filter(other => other !== row)).map(each => each.dataset.run),
+    }, true);
+    row.firstElementChild.prepend(element("input", {type: "checkbox", autocomplete: "off", "aria-label": `compare ${row.dataset.run}`, onchange}));
   }
-  document.querySelector(".answer").append(element("p", {class: "quiet"}, "To compare two runs, select them below."));
+  address.follow(chosen => {
+    picked = chosen.getAll("run").flatMap(name => offered.filter(row => row.dataset.run === name)).reduce(withRun, []);
+    offered.forEach(row => { row.querySelector("input").checked = picked.includes(row); });
+    // Run ids begin with their time, and the older run is the base.
+    const [base, run] = picked.map(each => each.dataset.run).sort((one, other) => one.localeCompare(other, "en", {numeric: true}));
+    const request = element("p", {}, "Select a second run that has some of the same tests.");
+    bar.hidden = picked.length === 0;
+    bar.replaceChildren(...(run ? comparisonOf(base, run, bar.dataset.served === "true") : [request]));
+    startCommands();
+  });
+  document.querySelector(".answer").append(element("p", {class: "quiet"}, "To compare two runs of an experiment, select them below."));
 }
 
 startPicking();
