@@ -38,7 +38,7 @@ record NodeSeries(String id, String title, List<Path> runs, List<Path> hunts) {
         for (List<Path> group : groups) {
             String node = SafeText.at(nodesOf.apply(group.get(0)).label(), 60);
             series.add(new NodeSeries(
-                    series.isEmpty() ? experiment : experiment + "." + (series.size() + 1),
+                    series.isEmpty() ? experiment : experiment + "~" + (series.size() + 1),
                     groups.size() == 1 ? experiment : experiment + " (" + node + ")",
                     group.stream().filter(each -> !hunts.contains(each)).toList(),
                     group.stream().filter(hunts::contains).toList()));

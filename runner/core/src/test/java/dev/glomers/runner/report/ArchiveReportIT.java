@@ -276,7 +276,7 @@ final class ArchiveReportIT {
     }
 
     @Test
-    void newFailuresComeFirstTheChartOpensOnThemAndAllOtherStepsCanBeOpened() throws IOException {
+    void newFailuresComeFirstAndAllOtherStepsCanBeOpened() throws IOException {
         for (int run = 0; run < 3; run++) {
             SampleCells cheap = SampleCells.cell("a").named("a").seeded(1).expectValid();
             List<SampleCells> cells = new ArrayList<>(List.of(cheap.with(Metric.MSGS_PER_OP, run == 2 ? 900 : 1)));
@@ -292,7 +292,6 @@ final class ArchiveReportIT {
         assertTrue(page.indexOf("worse: b fails since here") < page.indexOf("worse: a, messages"), page);
         assertTrue(page.contains("<summary>and 2 more steps, with 2 new failures</summary>"), page);
         assertTrue(page.contains("worse: d fails since here"), page);
-        assertEquals("7, 7, 7", trends().get(0));
     }
 
     @Test
@@ -445,5 +444,6 @@ final class ArchiveReportIT {
                         "changed: flush 100ms → 1s"),
                 steps);
         assertTrue(page().contains(">20261123T103000Z-" + (step + 1) + ", commit"));
+        assertTrue(trends().get(0).startsWith("140, "), "the chart opens on what got worse");
     }
 }
