@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.Tag;
@@ -168,9 +169,9 @@ final class ArchiveCommandsIT {
 
     @Test
     void listNamesOnlyTheRepairOfARunThatFixedATest() {
-        SampleCells test = SampleCells.cell("3c").seeded(1).expectValid();
-        run("trial", test.with(Metric.MSGS_PER_OP, 2).ended(CellStatus.INVALID, 1, "lost"));
-        run("trial", test.with(Metric.MSGS_PER_OP, 20));
+        Supplier<SampleCells> test = () -> SampleCells.cell("3c").seeded(1).expectValid();
+        run("trial", test.get().with(Metric.MSGS_PER_OP, 2).ended(CellStatus.INVALID, 1, "lost"));
+        run("trial", test.get().with(Metric.MSGS_PER_OP, 20));
 
         List<String> lines = glomers("list").out().lines().toList();
 

@@ -8,6 +8,7 @@ import dev.glomers.checkers.Checker;
 import dev.glomers.checkers.CounterChecker;
 import dev.glomers.checkers.EchoChecker;
 import dev.glomers.checkers.SetChecker;
+import dev.glomers.checkers.SetFullChecker;
 import dev.glomers.checkers.UniqueIdsChecker;
 import dev.glomers.checkers.Verdict;
 import dev.glomers.checkers.edn.Edn;
@@ -55,6 +56,23 @@ final class VerdictTextTest {
         Verdict verdict = Verdict.compose(Map.of("workload", checker.check(history), "net", net));
         Scene scene = new Scene("", "", List.of("n0", "n1"), 1, List.of(), history);
         return String.join(" ", VerdictText.of(verdict, Optional.of(scene), List.of(), false));
+    }
+
+    @Test
+    void jepsensCountOfLostElementsIsToldBesideThatOfAllFinalReads() throws IOException {
+        assertEquals(
+                "1 element was acknowledged and then lost: 1. Jepsen counts only those that the very last read lacks; 2 are"
+                        + " missing in the final read of some node.",
+                explained(SetFullChecker.ofMaelstrom("add"), 4, """
+                        0 :invoke :add 1
+                        0 :ok :add 1
+                        1 :invoke :add 2
+                        1 :ok :add 2
+                        0 :invoke :read nil, :final? true
+                        0 :ok :read [1]
+                        1 :invoke :read nil, :final? true
+                        1 :ok :read [2]
+                        """));
     }
 
     @Test

@@ -81,7 +81,7 @@ timeField.onchange = () => {
 };
 for (const field of Object.values(filters)) {
   field.autocomplete = "off";
-  field.oninput = () => {
+  field[field === filters.text ? "oninput" : "onchange"] = () => {
     const isTyping = field === filters.text && new URLSearchParams(location.hash.slice(1)).has("text");
     only = null;
     refilter();
