@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
                 docs/results.md#reports.
                 """, footer = """
                 glomers report broadcast
-                glomers report broadcast --label chosen --note 'A batch of 350 ms meets both limits.'
+                glomers report broadcast --label chosen --note 'Use 350 ms.'
                 """)
 public final class ReportCommand extends ArchiveCommand {
     @Parameters(

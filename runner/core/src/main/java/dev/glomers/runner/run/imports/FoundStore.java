@@ -1,6 +1,6 @@
 package dev.glomers.runner.run.imports;
 
-import dev.glomers.bench.check.Checkers;
+import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.history.StoreFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -54,7 +54,7 @@ public record FoundStore(Path folder, Path shown) {
     private boolean isBelowTask() {
         String above = String.valueOf(above(shown).getFileName()).toLowerCase(Locale.ROOT);
         return CHALLENGE.matcher(above).matches()
-                || Checkers.workloads().stream()
+                || Workloads.names().stream()
                         .anyMatch(workload -> above.equals(workload) || above.startsWith(workload + "-"));
     }
 
