@@ -77,10 +77,10 @@ public final class StorePictures {
 
     /** Passes on the lines that the nodes wrote after the test had begun, if the store has their times. */
     private static void readLines(Path store, Consumer<LogLine> reader) {
-        if (TimedNodeLogs.timesIn(store).isEmpty()) {
-            return;
-        }
         try {
+            if (!StoredTimeline.mayHaveTimesOfLogs(store)) {
+                return;
+            }
             new StoredTimeline(store).readWithoutMessages(entry -> {
                 long micros = entry.micros().orElse(-1);
                 if (entry.kind() == TimelineEntry.Kind.LOG && micros >= 0) {

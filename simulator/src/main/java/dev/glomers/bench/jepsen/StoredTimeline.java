@@ -103,6 +103,14 @@ public final class StoredTimeline {
                         .allMatch(file -> file.toFile().length() == 0);
     }
 
+    /** Tells without reading the history and the logs. Maelstrom has these times only with the option {@code log-stderr}. */
+    static boolean mayHaveTimesOfLogs(Path store) throws IOException {
+        return TimedNodeLogs.timesIn(store).isPresent()
+                || TestMap.read(store)
+                        .filter(test -> Boolean.TRUE.equals(Edn.at(test.entries(), "log-stderr")))
+                        .isPresent();
+    }
+
     public boolean hasMessages() {
         return isOfBench
                 ? isSet("log-net-send") && isSet("log-net-recv")

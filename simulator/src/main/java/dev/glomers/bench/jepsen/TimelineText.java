@@ -55,6 +55,9 @@ public final class TimelineText {
                         .forEach(line -> text.append(shortened(line)).append('\n'));
             }
         });
+        if (!timeline.hasTimesOfLogs()) {
+            text.insert(0, "The nodes' lines come last, because Maelstrom stores their times only with the option log-stderr.\n");
+        }
         if (text.length() >= MAX_FILE_LENGTH) {
             text.append("This file ends here. glomers logs prints the whole timeline.\n");
         }

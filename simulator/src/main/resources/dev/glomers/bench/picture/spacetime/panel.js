@@ -57,7 +57,7 @@ function tellFound() {
   }
   if (only && !current.story) box.append(button("Show all messages", clear));
   if (steps.length) {
-    box.append(element("nav", "", button("‹", () => go(step - 1)), element("span", `${step + 1} of ${steps.length} ops`), button("›", () => go(step + 1))));
+    box.append(element("nav", "", button("‹", () => go(step - 1)), element("span", `${step < 0 ? "" : `${step + 1} of `}${steps.length} ops`), button("›", () => go(step + 1))));
   }
   if (current.detail) box.append(element("details", "", element("summary", "In full"), element("pre", current.detail)));
   const others = found.filter(each => each !== current).map(each => {
