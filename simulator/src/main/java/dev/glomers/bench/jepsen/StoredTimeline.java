@@ -95,7 +95,7 @@ public final class StoredTimeline {
         return Files.isDirectory(store.resolve("node-logs")) || isSet("log-stderr");
     }
 
-    /** False if the nodes wrote lines whose times were not stored, as by Maelstrom without our patch, and by earlier releases. */
+    /** False if the nodes wrote lines whose times were not stored, as by Maelstrom and by earlier releases. */
     public boolean hasTimesOfLogs() {
         return TimedNodeLogs.timesIn(store).isPresent()
                 || isSet("log-stderr")
@@ -187,25 +187,14 @@ public final class StoredTimeline {
         void add(LogEntry entry) {
             long micros = Math.round((entry.seconds() - zeroSeconds()) * 1e6);
             try {
-                if (isOfBench) {
-                    logs.takeUntil(entries++, reader);
-                } else {
-                    takeBefore(micros);
-                }
+                logs.takeUntil(entries++, reader);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            converted(entry, micros).ifPresent(reader);
-        }
-
-        /** Passes on what Maelstrom has in other files than its log. */
-        private void takeBefore(long micros) throws IOException {
             while (!placedByTime.isEmpty() && placedByTime.element().micros().orElseThrow() < micros) {
-                TimelineEntry next = placedByTime.remove();
-                logs.takeBefore(next.micros().orElseThrow(), reader);
-                reader.accept(next);
+                reader.accept(placedByTime.remove());
             }
-            logs.takeBefore(micros, reader);
+            converted(entry, micros).ifPresent(reader);
         }
 
         private Optional<TimelineEntry> converted(LogEntry entry, long micros) {
@@ -244,7 +233,8 @@ public final class StoredTimeline {
         }
 
         void finish() throws IOException {
-            takeBefore(Long.MAX_VALUE);
+            placedByTime.forEach(reader);
+            logs.takeUntil(Long.MAX_VALUE, reader);
             if (!usesCopies) {
                 logs.takeRest(reader);
             }
