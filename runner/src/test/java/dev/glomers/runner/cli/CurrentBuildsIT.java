@@ -66,7 +66,7 @@ final class CurrentBuildsIT {
 
         String said = fails(RUN);
 
-        assertTrue(said.contains("With ANSWER=0, the one test fails.") && said.contains("1 of 2 tests meet"), said);
+        assertTrue(said.contains("With ANSWER=0, the only test fails.") && said.contains("1 of 2 tests meet"), said);
     }
 
     @Test

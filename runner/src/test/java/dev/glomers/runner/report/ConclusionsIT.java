@@ -34,7 +34,7 @@ final class ConclusionsIT {
     void theOverviewShowsThatPartitionsCostRaftOutages() throws IOException {
         run("summary-denies-partition-effect/raft.yaml");
         Printed shown = Printed.by("show", "raft", "--metric=downtime", "--by=nemesis", "--results=" + results);
-        assertTrue(shown.out().contains("Under partitions, the time without service"), shown::toString);
+        assertTrue(shown.out().contains("Under partition, the time without service"), shown::toString);
     }
 
     @Test

@@ -34,7 +34,7 @@ final class DesignsIT {
         Pattern table = Pattern.compile("(?s)no faults.*?partition.*?tree.*?\\d.*?gossip.*?\\d");
         for (String text : List.of(printed.out(), read("report.md"), read("report.html"))) {
             assertTrue(table.matcher(text).find(), text);
-            assertTrue(text.replaceAll("\\s+", " ").matches(".*(gossip|tree) (has|appears to have|beats) .*"), text);
+            assertTrue(text.replaceAll("\\s+", " ").matches(".*(gossip|tree) has .*"), text);
             assertFalse(text.contains("they handed in") || text.contains(Reports.GRADES), text);
         }
         assertTrue(read("effects.csv").lines().anyMatch(row -> row.matches(".*tree.*gossip.*")));

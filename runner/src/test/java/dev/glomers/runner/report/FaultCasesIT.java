@@ -56,8 +56,8 @@ final class FaultCasesIT {
                 markdown.lines()
                         .filter(line -> line.matches("## (rivals|sizes|faults|known|plain)"))
                         .toList());
-        assertTrue(markdown.contains("known fails in the one test, as expected."), markdown);
-        assertTrue(markdown.contains("| share of requests served | known | hoped | slowed | plain |"), markdown);
+        assertTrue(markdown.contains("known fails in the only test, as expected."), markdown);
+        assertTrue(markdown.contains("| share of requests served | no faults | duplicate | slow |"), markdown);
         assertTrue(markdown.contains("- **hoped, duplicate**: verdict is valid, expected invalid"), markdown);
         String page = Files.readString(run.resolve("report.html"));
         assertTrue(page.contains("<a href=\"cells/known,nemesis=duplicate/cell.html\">⊗"), page);

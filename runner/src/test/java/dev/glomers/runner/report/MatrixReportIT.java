@@ -31,7 +31,7 @@ final class MatrixReportIT {
         String markdown = Files.readString(run.resolve("report.md"));
         String page = Files.readString(run.resolve("report.html"));
 
-        Pattern effects = Pattern.compile("Under partitions, the number of messages per operation");
+        Pattern effects = Pattern.compile("Under partition, the number of messages per operation");
         for (String text : List.of(printed.out(), markdown, page)) {
             assertTrue(effects.matcher(text).find(), text);
             assertFalse(text.contains("has the fewest") || text.contains("has the lowest"), text);

@@ -1,6 +1,7 @@
 package dev.glomers.runner.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.archive.Archive;
@@ -11,8 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,16 +60,15 @@ final class NamedComparisonIT {
     }
 
     @Test
-    void theKeyChoosesTheAnswerThePrintedCommandSettlesItAndFlagsChooseAnother() throws IOException {
+    void theKeyChoosesTheAnswerMoreRepeatsSettleItAndFlagsChooseAnother() throws IOException {
         Printed first = run(1, "100ms");
-        assertEverywhere("the maximum stable latency appears to rise", first);
+        assertEverywhere("With only one repeat, this may be chance.", first);
 
-        Matcher command = Pattern.compile("run --resume \\S+ --repeats 5")
-                .matcher(first.out().replace("\\\n", ""));
-        assertTrue(command.find(), first::toString);
-        Printed resumed = Printed.asTyped(List.of(command.group().split(" ", -1)));
+        Printed resumed = glomers("run", "--resume", "x", "--repeats", "6");
         assertEquals(0, resumed.exitCode(), resumed::toString);
-        assertEverywhere("the maximum stable latency rises", glomers("show", "x"));
+        Printed settled = glomers("show", "x");
+        assertEverywhere("the maximum stable latency rises", settled);
+        assertFalse(settled.out().contains("may be chance"), settled::toString);
 
         glomers("report", "x", "--metric=msgs-per-op", "--by=node-count");
         assertEverywhere(

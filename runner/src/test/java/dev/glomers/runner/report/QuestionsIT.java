@@ -43,7 +43,7 @@ final class QuestionsIT {
         return Printed.asTyped(line);
     }
 
-    /** From the question to the verdict. Commands and paths differ between machines. */
+    /** From the question to the verdict. */
     private String answer(String experiment) {
         Printed printed = glomers("run", experiment, "--seed=1", "--no-shrink");
         assertTrue(printed.exitCode() <= 1, printed::toString);
@@ -53,7 +53,7 @@ final class QuestionsIT {
         String screen = printed.out()
                 .substring(printed.out().indexOf(question), printed.out().indexOf("Report: "));
         assertTrue(screen.lines().count() <= SCREEN, screen);
-        return screen.replaceAll("(?s)(More repeats may settle it:).*?(--repeats \\d+)", "$1 $2");
+        return screen;
     }
 
     private void assertGolden(String name, String screen) throws IOException {

@@ -239,7 +239,7 @@ final class ArchiveReportIT {
                 SampleCells.at(Map.of("strategy", "tree")).with(Metric.MSGS_PER_OP, 1),
                 SampleCells.at(Map.of("strategy", "epoch")).with(Metric.MSGS_PER_OP, 9));
 
-        String sentence = "epoch appears to have the fewest messages per operation: 1.9, against 12.7 for tree.";
+        String sentence = "epoch has the fewest messages per operation: 1.9, against 12.7 for tree";
         assertTrue(report.contains(sentence));
         assertTrue(page().contains(sentence));
 

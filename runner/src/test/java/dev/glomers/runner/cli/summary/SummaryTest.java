@@ -15,6 +15,7 @@ import dev.glomers.runner.cli.common.Terminal;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -130,7 +131,7 @@ final class SummaryTest {
         assertTrue(
                 lastScreen.stream()
                         .anyMatch(line -> line.startsWith(
-                                isSweep ? "As batch goes from 1 to 40" : "c1 appears to have the fewest")),
+                                isSweep ? "As batch goes from 1 to 40" : "c1 has the fewest")),
                 lines::toString);
         assertTrue(lines.contains("  warning in 39 tests, such as: Node n1 was late."), lines::toString);
         assertTrue(lines.stream().anyMatch(line -> line.endsWith("40: warning: No kill hit a node.")), lines::toString);
@@ -229,7 +230,7 @@ final class SummaryTest {
         String text = screenWhoseLastTestFails(40, number -> SampleCells.at(Map.of("batch", "" + number)));
 
         assertTrue(text.lines().count() < 25, text);
-        assertTrue(text.contains("All tests are valid up to batch 39. With batch 40, the one test fails."), text);
+        assertTrue(text.contains("All tests are valid up to batch 39. With batch 40, the only test fails."), text);
     }
 
     @Test
@@ -242,12 +243,29 @@ final class SummaryTest {
                         .expectValid())
                 .toList();
 
-        List<String> lines = screen(cells, 80);
+        String text = String.join(" ", screen(cells, 80)).replaceAll(" +", " ");
 
-        assertTrue(
-                lines.stream()
-                        .anyMatch(
-                                line -> line.length() <= 80 && line.matches("Also in the report: .*\\d and \\d+ more")),
-                lines::toString);
+        assertTrue(text.matches(".*The report also has the results of .*\\d and \\d+ more\\..*"), text);
+    }
+
+    @Test
+    void aSweepThatCrossesItsLimitOpensWithTheChoiceOfEachCase() {
+        List<SampleCells> cells = new ArrayList<>();
+        for (int limit : List.of(400, 1000)) {
+            for (int batch : List.of(150, 350, 800)) {
+                cells.add(SampleCells.cell("c" + cells.size())
+                        .named("below-" + limit)
+                        .with(Map.of("batch", batch + "ms"))
+                        .with(Metric.MSGS_PER_OP, 4200.0 / batch)
+                        .with(Metric.STABLE_MAX, batch)
+                        .expectBelow(Metric.STABLE_MAX, limit, "< " + limit + " ms"));
+            }
+        }
+
+        List<String> lines = screen(cells, 100);
+
+        assertEquals(List.of("", "Does it hold?", "below-400: Choose batch 350ms."), lines.subList(0, 3));
+        assertTrue(lines.contains("below-1000: Choose batch 800ms."), lines::toString);
+        assertTrue(lines.size() < 25, lines::toString);
     }
 }
