@@ -64,7 +64,10 @@ Warnings about the experiment:
 ## ${answer.name()}
 
 @endif
+@if(!answer.failures().isEmpty() || answer.choice().isPresent())
 @template.answer(answer = answer)
+
+@endif
 @for(Finding finding : answer.findings())
 @template.finding(finding = finding)
 

@@ -27,7 +27,10 @@ ${metNothing}
 #### ${answer.name()}
 
 @endif
+@if(!answer.failures().isEmpty() || answer.choice().isPresent())
 @template.answer(answer = answer)
+
+@endif
 @for(Finding finding : answer.findings())
 @template.finding(finding = finding)
 

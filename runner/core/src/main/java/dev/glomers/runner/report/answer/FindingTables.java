@@ -21,7 +21,8 @@ record FindingTables(Finding finding) {
     AnswerTable ofSettings() {
         List<Contest> contests = finding.contests();
         Dimension by = finding.summary().by();
-        boolean hasMean = finding.settings().size() > 1;
+        boolean hasMean = finding.settings().size() > 1
+                && by.indexes().stream().anyMatch(value -> finding.mean(value, finding.settings()).isPresent());
         List<AnswerTable.Row> rows = new ArrayList<>();
         if (contests.size() > Math.max(FEW_SETTINGS, by.size())) {
             contests.forEach(setting -> rows.add(row(setting.label(), setting.alternatives(), Stream.empty())));

@@ -15,6 +15,9 @@ public final class SettingWords {
     /** The beginning of the parameters that are environment variables. */
     private static final String VARIABLE = "env.";
 
+    /** A sentence names the design, then the conditions, and then the faults. */
+    private static final List<String> PREPOSITIONS = List.of("for", "with", "without", "under");
+
     private SettingWords() {}
 
     /** Some values of one parameter in a sentence: {@code with} {@code 5 or 25 nodes}. */
@@ -36,6 +39,7 @@ public final class SettingWords {
     /** {@code for star with 5 nodes and 10 ms of latency under slow}. */
     public static String together(List<Place> places) {
         return CellGroup.by(places, Place::preposition).entrySet().stream()
+                .sorted(Map.Entry.comparingByKey(comparingInt(PREPOSITIONS::indexOf)))
                 .map(alike -> alike.getKey() + " "
                         + Enumeration.and(alike.getValue().stream().map(Place::words).toList()))
                 .collect(joining(" "));
