@@ -13,7 +13,7 @@
 @endif
 <tbody>
 @for(AnswerTable.Row row : table.rows())
-<tr><th scope="row" class="${row.mark().label()}" data-value="${row.name()}">${row.text()}</th>
+<tr><th scope="row" class="${row.mark().label()}">${row.text()}</th>
 @for(int column : part)!{AnswerTable.Entry entry = row.entries().get(column);}<td class="${entry.mark().label()}" data-value="${entry.number()}" style="--shade:${entry.shade(largest, metric)}%"><span>@if(entry.example().isPresent())<a href="${addresses.of(entry.example().get())}">${entry.text()}</a>@else${entry.text()}@endif</span>@if(!entry.remark().isEmpty()) <small>${entry.remark()}</small>@endif</td>@endfor
 </tr>
 @endfor

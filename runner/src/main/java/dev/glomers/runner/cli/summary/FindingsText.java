@@ -116,6 +116,8 @@ record FindingsText(Terminal terminal, List<Answer> answers, List<CellRecord> ot
             Part sentence = isLead
                     ? new Part(Rank.LEAD, Stream.concat(lead.stream(), claim.stream()).toList())
                     : new Part(Rank.SENTENCE, claim);
+            // The only answer of a run keeps all its metrics, however narrow the screen is.
+            sentence.isShown = answers.size() == 1;
             parts.add(sentence);
             parts.addAll(below(sentence, finding, isWhole));
         }

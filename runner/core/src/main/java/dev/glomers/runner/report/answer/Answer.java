@@ -10,7 +10,6 @@ import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.report.analysis.CaseSummary;
 import dev.glomers.runner.report.analysis.TunedRun;
 import dev.glomers.runner.report.analysis.Variation;
-import dev.glomers.runner.report.effects.ChangeRule;
 import dev.glomers.runner.report.format.Bound;
 import java.util.List;
 import java.util.Optional;
@@ -106,14 +105,6 @@ public record Answer(CaseSummary summary, List<String> failures, Optional<Choice
 
     public List<CellRecord> cells() {
         return summary.cells();
-    }
-
-    public boolean isOpen() {
-        return undecided().findAny().isPresent();
-    }
-
-    public int moreRepeats() {
-        return ChangeRule.nextLook(cells().size() / CellGroup.of(cells()).size());
     }
 
     /** The line of an experiment that asks for this answer. */

@@ -79,7 +79,7 @@ public record AnswerTable(List<String> headings, List<String> subheadings, List<
         return rows.size() * subheadings.size() > MAX_OPEN_ENTRIES;
     }
 
-    /** The same table for text, in which the rows that have nothing but its commonest entry are one row. */
+    /** The same table for text, in which rows with one and the same entry are merged if they are two thirds of all. */
     public AnswerTable shortened() {
         Function<Row, List<String>> texts = row -> row.entries().stream().map(it -> it.text() + it.remark()).distinct().toList();
         List<Row> alike = CellGroup.by(rows.subList(1, rows.size()), texts).entrySet().stream()
@@ -87,7 +87,7 @@ public record AnswerTable(List<String> headings, List<String> subheadings, List<
                 .map(Map.Entry::getValue)
                 .max(comparingInt(List::size))
                 .orElse(List.of());
-        if (alike.size() < MIN_MERGED_ROWS || alike.stream().anyMatch(row -> row.mark() != StatusMark.GOOD)) {
+        if (alike.size() < MIN_MERGED_ROWS || 3 * alike.size() < 2 * rows.size() || alike.stream().anyMatch(row -> row.mark() != StatusMark.GOOD)) {
             return this;
         }
         Row merged = new Row("the other " + alike.size(), StatusMark.GOOD, alike.get(0).entries());

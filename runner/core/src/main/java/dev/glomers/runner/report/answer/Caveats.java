@@ -78,7 +78,8 @@ record Caveats(Finding finding) {
         }
         if (isBelowOneHop()) {
             notes.add("Values take at least this long to reach all nodes. The figures get more exact with a higher rate"
-                    + (waitsInLine() ? " or, on the simulator, with the option overtaking." : "."));
+                    + (waitsInLine() ? " or, on the simulator, with the option overtaking." : ".")
+                    + " To compare designs, use " + Metric.PROPAGATION_P50.label() + ".");
         }
         // The name of a case does not show the arguments on which its verdicts depend.
         Map<String, List<CellRecord>> cases = CellGroup.by(finding.summary().cells(), CellRecord::name);

@@ -165,15 +165,6 @@ public final class Finding {
                 .findFirst();
     }
 
-    /** The explorer shows the mean over all settings as one line. */
-    public Optional<Dimension> lines() {
-        return Optional.empty();
-    }
-
-    public List<List<Contest>> settingsOfLines() {
-        return List.of(settings);
-    }
-
     /** The mean of a value of the axis. Empty unless each of these settings has one. */
     public Optional<Double> mean(int value, List<Contest> within) {
         List<Sample> samples = within.stream().map(it -> it.at(value).sample(metric)).toList();

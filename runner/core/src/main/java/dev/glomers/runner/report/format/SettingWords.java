@@ -1,6 +1,7 @@
 package dev.glomers.runner.report.format;
 
 import static java.util.Comparator.comparingDouble;
+import static java.util.Comparator.comparingInt;
 import static java.util.stream.Collectors.joining;
 
 import dev.glomers.bench.plan.TestOption;
@@ -8,6 +9,7 @@ import dev.glomers.bench.support.Enumeration;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Names the values of a matrix in sentences and charts. */
