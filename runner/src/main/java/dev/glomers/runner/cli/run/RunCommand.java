@@ -191,6 +191,8 @@ public final class RunCommand extends ArchiveCommand {
     }
 
     private ExitCode runGate(RunPlan plan) {
+        // A broken program has no test on either side, so no comparison would show it.
+        plan.nodes().fates().requireTestsForBroken();
         RunView view = RunView.of(this, terminal(), outputs());
         List<String> argv = GateOption.removedFrom(ProcessArguments.get());
         BaseRevision base =
