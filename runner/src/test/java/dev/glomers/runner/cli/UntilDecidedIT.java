@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -114,6 +116,25 @@ final class UntilDecidedIT {
         String screen = run(0, EXPERIMENT, "--dry-run");
 
         assertTrue(screen.contains("12 tests on") && screen.contains("up to 24 each"), screen);
+    }
+
+    @Test
+    void equalCasesShareEachSeedButTheirRepeatsDiffer() throws IOException {
+        String screen = run(0, """
+                question: Do they differ?
+                report: {metrics: [msgs-per-op], by: case}
+                workload: echo
+                node: /bin/cat
+                cases: [{name: first}, {name: second}]
+                """, "--dry-run");
+
+        List<String> seeds = Pattern.compile("--seed \\d+")
+                .matcher(screen)
+                .results()
+                .map(MatchResult::group)
+                .toList();
+        assertEquals(3, Set.copyOf(seeds).size(), screen);
+        assertEquals(seeds.subList(0, 3), seeds.subList(3, 6));
     }
 
     @Test

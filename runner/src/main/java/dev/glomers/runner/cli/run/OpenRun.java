@@ -55,7 +55,8 @@ final class OpenRun implements UntilDecided.Growing, AutoCloseable {
      */
     void begin(List<Cell> cells) {
         int finished = planned.cells().size() - missing(planned.cells()).size();
-        try (ProgressOption.Progress unused = startRound()) {
+        ProgressOption.Progress round = startRound();
+        try (round) {
             events.accept(new RunEvent.RunBegan(writer.manifest(), writer.directory(), finished));
             built = tests.build(cells);
             tests.test(missing(built));
@@ -71,7 +72,8 @@ final class OpenRun implements UntilDecided.Growing, AutoCloseable {
         built = planned.origin().withRepeats(built, groups, repeats);
         ResolvedTests.of(planned, options, view.outputs()).writeIn(writer);
         writer.plan(planned.cells().stream().map(Cell::planned).toList());
-        try (ProgressOption.Progress unused = startRound()) {
+        ProgressOption.Progress round = startRound();
+        try (round) {
             events.accept(new RunEvent.RepeatsAdded(groups.size(), repeats, built.size()));
             tests.test(missing(built));
         }
