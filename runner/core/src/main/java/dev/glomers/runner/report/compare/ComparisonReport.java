@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 
 /** Compares runs with a base run, which it calls {@code base} or {@code baseline release-1}. */
 public record ComparisonReport(
@@ -52,13 +51,6 @@ public record ComparisonReport(
                 .map(run -> RunComparison.of(base, run, metrics, threshold, others.size()))
                 .toList();
         return new ComparisonReport(base, baseName, runs, metrics, threshold);
-    }
-
-    /** The same comparison, after one of its runs has got more repeats. */
-    ComparisonReport with(Run grown) {
-        UnaryOperator<Run> current = run -> run.directory().equals(grown.directory()) ? grown : run;
-        List<Run> others = runs.stream().map(RunComparison::run).map(current).toList();
-        return of(current.apply(baseRun), baseName, others, metrics, threshold);
     }
 
     public Conclusion conclusion(RunComparison run) {
