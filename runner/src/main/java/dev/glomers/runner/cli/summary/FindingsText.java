@@ -38,6 +38,8 @@ record FindingsText(Terminal terminal, List<Answer> answers, List<CellRecord> ot
         DETAILS,
         TABLE,
         BRIEF_TABLE,
+        /** A map that only says where a general lead is clear. */
+        OTHER_MAP,
         EMPTY_LINE,
         EVIDENCE,
         NOTES
@@ -126,6 +128,7 @@ record FindingsText(Terminal terminal, List<Answer> answers, List<CellRecord> ot
 
     private List<Part> below(Part sentence, Finding finding, boolean isWhole) {
         boolean isLead = sentence.rank == Rank.LEAD;
+        Rank ofMap = isLead ? Rank.MAP_OF_LEAD : Rank.MAP;
         AnswerTable whole = finding.table().shortened();
         boolean fits = isWhole || new TableText(terminal, whole).fitsAcross();
         Part table = new Part(Rank.TABLE, table(whole)).onlyIf(() -> sentence.isShown && fits);
@@ -136,7 +139,7 @@ record FindingsText(Terminal terminal, List<Answer> answers, List<CellRecord> ot
                 new Part(isLead ? Rank.DETAILS_OF_LEAD : Rank.DETAILS, detail(finding.details())).onlyIf(follows),
                 new Part(Rank.EVIDENCE, detail(finding.evidence())).onlyIf(follows),
                 new Part(Rank.NOTES, detail(String.join(" ", finding.notes()))).onlyIf(() -> isWhole),
-                new Part(isLead && finding.dependsOnSetting() ? Rank.MAP_OF_LEAD : Rank.MAP, finding.map().map(this::table).orElse(List.of())).onlyIf(follows),
+                new Part(finding.dependsOnSetting() ? ofMap : Rank.OTHER_MAP, finding.map().map(this::table).orElse(List.of())).onlyIf(follows),
                 table,
                 brief,
                 new Part(Rank.EMPTY_LINE, List.of("")).onlyIf(() -> table.isShown || brief.isShown));

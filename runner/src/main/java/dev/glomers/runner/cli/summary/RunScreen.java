@@ -85,7 +85,7 @@ public record RunScreen(Terminal terminal, Run run) {
         }
         question.forEach(terminal::println);
         answer.forEach(terminal::println);
-        if (spare > 0) {
+        if (spare > (isAnswerLast ? 1 : 0)) {
             terminal.println();
         }
         if (!isAnswerLast) {
