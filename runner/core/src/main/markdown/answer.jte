@@ -6,5 +6,4 @@
 !{String claim = (String.join(" ", answer.failures()) + " " + (choice == null ? "" : choice.sentence())).strip();}
 **$unsafe{Markdown.prose(claim)}**$unsafe{choice == null || choice.details().isEmpty() ? "" : " " + Markdown.prose(choice.details())}@if(choice != null && choice.map().isPresent())
 
-
 @template.table(table = choice.map().get())@endif

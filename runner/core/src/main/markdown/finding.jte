@@ -4,5 +4,4 @@
 !{String more = (finding.qualifications() + " " + finding.evidence()).strip();}
 **$unsafe{Markdown.prose(finding.sentence())}**$unsafe{more.isEmpty() ? "" : " " + Markdown.prose(more)}@if(finding.map().isPresent())
 
-
 @template.table(table = finding.map().get())@endif

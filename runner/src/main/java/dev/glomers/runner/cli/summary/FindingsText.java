@@ -165,8 +165,9 @@ record FindingsText(Terminal terminal, List<Answer> answers, List<CellRecord> ot
         if (cases.isEmpty()) {
             return List.of();
         }
-        List<String> failed = cases.keySet().stream()
-                .filter(name -> !StatusMark.ofAll(cases.get(name)).isAsExpected())
+        List<String> failed = cases.entrySet().stream()
+                .filter(each -> !StatusMark.ofAll(each.getValue()).isAsExpected())
+                .map(Map.Entry::getKey)
                 .toList();
         String text = "The report also has the results of " + Enumeration.some(List.copyOf(cases.keySet()), MAX_NAMED) + "."
                 + (failed.isEmpty() ? "" : " Not all tests pass in " + Enumeration.some(failed, MAX_NAMED) + ".");

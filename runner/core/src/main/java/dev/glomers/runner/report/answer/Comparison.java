@@ -1,6 +1,6 @@
 package dev.glomers.runner.report.answer;
 
-import static java.util.Comparator.comparing;
+import static java.util.Comparator.comparingDouble;
 import static java.util.Comparator.comparingInt;
 
 import dev.glomers.runner.archive.Metric;
@@ -65,7 +65,7 @@ record Comparison(CaseSummary summary, Metric metric, List<Integer> values, List
     List<Integer> ascending(List<Contest> within) {
         Map<Integer, Double> means = new TreeMap<>();
         values.forEach(value -> means.put(value, mean(value, within)));
-        return values.stream().sorted(comparing(means::get)).toList();
+        return values.stream().sorted(comparingDouble(value -> means.getOrDefault(value, 0.0))).toList();
     }
 
     /**

@@ -74,7 +74,7 @@ record FaultSentences(Comparison comparison) {
     private String figures(List<Effect> general, String factorOfFirst) {
         return Enumeration.and(general.stream()
                 .map(it -> Amounts.of(comparison.metric(), it.overall().change().after()) + " " + under(List.of(it))
-                        + (it == general.get(0) ? factorOfFirst : ""))
+                        + (it.equals(general.get(0)) ? factorOfFirst : ""))
                 .toList());
     }
 

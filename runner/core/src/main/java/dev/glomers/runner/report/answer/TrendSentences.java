@@ -128,13 +128,13 @@ record TrendSentences(Comparison comparison) {
         return setbacks.stream()
                 .filter(Gap::isShown)
                 .max(Gap.BY_WEIGHT)
-                .map(gap -> needing.adding("But it %s%s as %s goes from %s.%s"
+                .map(gap -> needing.adding("But it %s%s as %s goes from %s%s."
                         .formatted(
                                 gap.movement(),
                                 gap.scope(),
                                 comparison.axis().noun(),
                                 comparison.axis().range(gap.from(), gap.to()),
-                                Statement.reservation(List.of(gap)))))
+                                gap.isClear() ? "" : ", which may be chance")))
                 .orElse(needing);
     }
 
