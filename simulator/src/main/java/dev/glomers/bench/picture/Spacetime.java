@@ -24,7 +24,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The ops, messages, log lines and faults of a run, in order, for a space-time diagram. For a large run, it only
@@ -196,9 +195,9 @@ public final class Spacetime {
     }
 
     private List<LogLine> linesAroundFocus(List<LogLine> lines, Overflow overflow) {
-        List<@Nullable Object> ofStories = stories.values().stream()
+        List<LogLine> ofStories = stories.values().stream()
                 .flatMap(story -> story.steps().stream())
-                .map(ValueStory.Step::event)
+                .flatMap(step -> step.event() instanceof LogLine line ? Stream.of(line) : Stream.empty())
                 .toList();
         Predicate<LogLine> isNeeded = line -> line.isNews() || line.isInSheet() || ofStories.contains(line);
         // Warnings are in memory even if they are late, so they would disturb the order of the window's events.

@@ -30,7 +30,7 @@ public record ExperimentHistory(Archive archive, String experiment, List<ListedR
     /** Only the runs with the node of this one. */
     public ExperimentHistory withNodeOf(Path run) {
         return ListedRun.byNode(runs).stream()
-                .filter(some -> some.stream().anyMatch(it -> it.directory().endsWith(run.getFileName())))
+                .filter(some -> some.stream().anyMatch(it -> it.directory().endsWith(String.valueOf(run.getFileName()))))
                 .findFirst()
                 .map(some -> new ExperimentHistory(archive, experiment, some))
                 .orElse(this);
