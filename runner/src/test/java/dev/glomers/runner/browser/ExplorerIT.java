@@ -177,8 +177,9 @@ final class ExplorerIT {
         String page = Files.readString(report).replace("<script>", "<script type=text/plain>");
         browser.open(Files.writeString(report.resolveSibling("plain.html"), page), 1280);
 
-        assertTrue(browser.texts("#overview .claim").get(0).startsWith("star has the fewest messages"));
-        assertEquals(10, browser.all("#finding-1-msgs-per-op .numbers tbody td").size());
+        String claim = browser.texts(".finding .claim").get(0);
+        assertTrue(claim.startsWith("star has") && claim.contains("messages"), claim);
+        assertEquals(10, browser.all("#finding-1-msgs-per-op .figures tbody td").size());
         assertEquals(10, browser.all("#finding-1-msgs-per-op .plot use").size());
     }
 

@@ -203,11 +203,12 @@ final class ReportInBrowserIT {
     }
 
     @Test
-    void theChartIsOnTheFirstScreenAndTheTestsFollow() {
-        var chart = report(repeats, 1280).the(".finding .plot").getRect();
-        assertTrue(chart.getY() < 600, () -> chart.getY() + " px");
-        // Four failures and a warning come before this chart.
-        assertTrue(report(broadcast, 1280).the(".finding .plot").getRect().getY() < 750);
+    void theListOfFindingsIsOnTheFirstScreenAndTheTestsFollow() {
+        // In the second run, four failures come before the list.
+        for (Path run : List.of(repeats, broadcast)) {
+            var list = report(run, 1280).the(".contents").getRect();
+            assertTrue(list.getY() + list.getHeight() < 600, () -> list.getY() + " px");
+        }
         assertEquals(
                 List.of("overview", "tests", "provenance"),
                 browser.script("return [...document.querySelectorAll('main > [id]')].slice(0, 3).map(it => it.id)"));

@@ -101,7 +101,7 @@ record ArchiveRoutes(Archive archive, ServedFiles servedFiles) {
             return Response.moved(DirectoryName.encoded(names.get(names.size() - 1)) + "/");
         }
         DirectoryPage page = DirectoryPage.of(directory, names, servedFiles);
-        Response response = Response.page(Assets.render("folder.jte", page), Response.POLICY_WITHOUT_SCRIPTS);
+        Response response = Response.page(Assets.render("folder.jte", page), Response.DIRECTORY_POLICY);
         return page.progress().isEmpty() ? response : response.with("Refresh", REFRESH_SECONDS);
     }
 

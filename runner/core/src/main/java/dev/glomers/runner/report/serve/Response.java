@@ -1,5 +1,6 @@
 package dev.glomers.runner.report.serve;
 
+import dev.glomers.runner.report.Assets;
 import dev.glomers.bench.picture.SpacetimeScript;
 import dev.glomers.runner.archive.PackedStore.PackedPage;
 import java.io.IOException;
@@ -32,7 +33,9 @@ record Response(int status, Map<String, String> headers, IOConsumer<OutputStream
             "sandbox allow-scripts; default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-"
                     + sha256(SpacetimeScript.text()) + "'; img-src data:" + NO_OTHER_SITES;
 
-    static final String POLICY_WITHOUT_SCRIPTS = "default-src 'none'; style-src 'unsafe-inline'" + NO_OTHER_SITES;
+    /** For the list of a directory, in which nodes have chosen the names. It can run only its own script. */
+    static final String DIRECTORY_POLICY = "default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-"
+            + sha256(Assets.DIRECTORY.script()) + "'" + NO_OTHER_SITES;
 
     private static String sha256(String text) {
         return Base64.getEncoder().encodeToString(DigestUtils.sha256(text));

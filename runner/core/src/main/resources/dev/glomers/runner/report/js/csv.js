@@ -57,12 +57,12 @@ function csvButton(source, rows) {
   return element("button", {type: "button", class: "csv", onclick: save}, "Save as CSV");
 }
 
-function startCsv() {
-  const tables = new Set(document.querySelectorAll("table:not([data-csv=''])"));
+function startCsv(root) {
+  const tables = new Set(root.querySelectorAll("table:not([data-csv=''])"));
   for (const table of tables) {
     const parts = [table];
     while (tables.delete(nextPart(parts.at(-1)))) parts.push(nextPart(parts.at(-1)));
     (table.closest(".scroll, .long") ?? parts.at(-1)).after(csvButton(table, () => rowsOfParts(parts)));
   }
-  document.querySelectorAll(".panel > template").forEach(data => data.after(csvButton(data, () => rowsOfPanel(data))));
+  root.querySelectorAll(".panel > template").forEach(data => data.after(csvButton(data, () => rowsOfPanel(data))));
 }

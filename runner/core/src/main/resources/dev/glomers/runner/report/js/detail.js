@@ -83,6 +83,7 @@ function showDetail(cell) {
       facts(circumstances),
       ...fileLinks(cell)));
   startCommands(dialog);
+  startCsv(dialog);
   if (!dialog.open) dialog.showModal();
   dialog.scrollTop = 0;
 }

@@ -1,4 +1,4 @@
 // The last script of every page. The parts of the page have drawn themselves by now.
 startTheme();
-startCsv();
+startCsv(document.querySelector("main"));
 startAddress();

@@ -94,7 +94,8 @@ function viewOf(subject, chosen, dotsOf) {
   // Over a linear axis of numbers, a logarithmic scale would make steady growth look as if it levelled off.
   const isWide = by.numbers.length === 0 && most / least > WIDEST_LINEAR;
   const isLogarithmic = canBeLogarithmic && (chosen.has("scale") ? chosen.get("scale") === "log" : isWide);
-  const settings = pins.map(({axis, index}) => index === AVERAGED ? `mean over ${axis.name}` : axis.labels[index]);
-  const title = [metric.title + (isLogarithmic ? " (log)" : ""), ...settings].join(", ");
+  const averaged = pins.filter(pin => pin.index === AVERAGED).map(pin => pin.axis.name).join(" and ");
+  const title = [metric.title + (isLogarithmic ? " (log)" : ""), ...pins.map(pin => pin.axis.labels[pin.index]), averaged && `mean over ${averaged}`]
+    .filter(Boolean).join(", ");
   return {...view, points, values: [...measured, ...points.flatMap(point => point.drawnLimits)], title, canBeLogarithmic, isLogarithmic};
 }

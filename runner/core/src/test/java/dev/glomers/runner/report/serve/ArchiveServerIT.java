@@ -1,5 +1,6 @@
 package dev.glomers.runner.report.serve;
 
+import dev.glomers.runner.report.Assets;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -281,14 +282,14 @@ final class ArchiveServerIT {
         assertEquals("text/plain; charset=utf-8", read("/%3Cscript%3E").header("Content-Type"));
     }
 
-    /** The page has no script, and its policy allows none. */
+    /** The page has only our script, and its policy allows no other. */
     private static void assertHarmless(Asked page) {
         assertEquals(200, page.status());
-        String body = page.body();
+        String body = page.body().replace("<script>" + Assets.DIRECTORY.script() + "</script>", "");
         for (String element : List.of("<script", "<img", "<iframe", "<base", "<svg")) {
             assertFalse(body.contains(element), element);
         }
-        assertEquals(Response.POLICY_WITHOUT_SCRIPTS, page.header("Content-Security-Policy"));
+        assertEquals(Response.DIRECTORY_POLICY, page.header("Content-Security-Policy"));
     }
 
     @Test
