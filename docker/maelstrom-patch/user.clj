@@ -9,7 +9,9 @@
   (when (Boolean/getBoolean "glomers.traced")
     (require 'glomers.pipes 'glomers.starts 'glomers.hops 'glomers.lateness))
   (when (System/getenv "GLOMERS_STORAGE")
-    (require 'glomers.launch)))
+    (require 'glomers.launch))
+  ; This comes last, because glomers.launch replaces a function that it wraps.
+  (require 'glomers.logs))
 
 (when (System/getProperty "glomers.patch-problems")
   (require 'glomers.check))

@@ -95,7 +95,7 @@ public final class StoredTimeline {
         return Files.isDirectory(store.resolve("node-logs")) || isSet("log-stderr");
     }
 
-    /** False if the nodes wrote lines whose times were not stored, as by Maelstrom and by earlier releases. */
+    /** False if the nodes wrote lines whose times were not stored, as by Maelstrom without our patch, and by earlier releases. */
     public boolean hasTimesOfLogs() {
         return TimedNodeLogs.timesIn(store).isPresent()
                 || isSet("log-stderr")
@@ -187,14 +187,25 @@ public final class StoredTimeline {
         void add(LogEntry entry) {
             long micros = Math.round((entry.seconds() - zeroSeconds()) * 1e6);
             try {
-                logs.takeUntil(entries++, reader);
+                if (isOfBench) {
+                    logs.takeUntil(entries++, reader);
+                } else {
+                    takeBefore(micros);
+                }
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            while (!placedByTime.isEmpty() && placedByTime.element().micros().orElseThrow() < micros) {
-                reader.accept(placedByTime.remove());
-            }
             converted(entry, micros).ifPresent(reader);
+        }
+
+        /** Passes on what Maelstrom has in other files than its log. */
+        private void takeBefore(long micros) throws IOException {
+            while (!placedByTime.isEmpty() && placedByTime.element().micros().orElseThrow() < micros) {
+                TimelineEntry next = placedByTime.remove();
+                logs.takeBefore(next.micros().orElseThrow(), reader);
+                reader.accept(next);
+            }
+            logs.takeBefore(micros, reader);
         }
 
         private Optional<TimelineEntry> converted(LogEntry entry, long micros) {
@@ -233,8 +244,7 @@ public final class StoredTimeline {
         }
 
         void finish() throws IOException {
-            placedByTime.forEach(reader);
-            logs.takeUntil(Long.MAX_VALUE, reader);
+            takeBefore(Long.MAX_VALUE);
             if (!usesCopies) {
                 logs.takeRest(reader);
             }

@@ -16,6 +16,7 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +65,16 @@ final class TimedNodeLogs implements Closeable {
 
     /** Passes on the lines that the nodes wrote while jepsen.log had at most this number of entries. */
     void takeUntil(long entries, Consumer<TimelineEntry> reader) throws IOException {
-        while (next.isPresent() && next.get().entriesBefore() <= entries) {
+        takeWhile(burst -> burst.entriesBefore() <= entries, reader);
+    }
+
+    /** Passes on the lines that the nodes wrote before this time of the history. */
+    void takeBefore(long micros, Consumer<TimelineEntry> reader) throws IOException {
+        takeWhile(burst -> burst.micros() - originMicros < micros, reader);
+    }
+
+    private void takeWhile(Predicate<LogTimes.Burst> isDue, Consumer<TimelineEntry> reader) throws IOException {
+        while (next.isPresent() && isDue.test(next.get())) {
             LogTimes.Burst burst = next.get();
             take(burst.node(), burst.lines(), OptionalLong.of(burst.micros() - originMicros), reader);
             advance();

@@ -28,7 +28,8 @@ public final class LogTimes implements Closeable, Flushable {
      * The next lines of one node's log, which it wrote at one moment.
      *
      * @param micros the time on the clock of jepsen.log
-     * @param entriesBefore how many entries jepsen.log had by then. This orders events that have the same time
+     * @param entriesBefore how many entries jepsen.log had by then. This orders events that have the same time. Our
+     *     patch to Maelstrom always writes 0
      */
     public record Burst(long micros, long entriesBefore, long lines, String node) {
         /** Reads a line of the file. Empty if the line is damaged. */
