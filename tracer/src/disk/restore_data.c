@@ -204,7 +204,8 @@ static int open_for_restoring(const char *path, const struct stat *s) {
     int fd = openat(root_fd, path, O_RDWR | O_CLOEXEC);
     if (fd < 0 && !fchmodat(root_fd, path, 0600, 0)) {
         fd = openat(root_fd, path, O_RDWR | O_CLOEXEC);
-        fchmodat(root_fd, path, s->st_mode & 07777, 0);
+        if (fchmodat(root_fd, path, s->st_mode & 07777, 0))
+            fail("cannot restore the mode of a file after a power failure");
     }
     if (fd < 0) fail("cannot open a file to restore it after a power failure");
     return fd;

@@ -31,7 +31,7 @@ static void remove_tree(int parent, const char *name) {
     struct file *file = S_ISREG(s.st_mode) && s.st_nlink == 1 ? look_up_file(&s) : NULL;
     if (file) forget_file(file);
     if (S_ISDIR(s.st_mode)) {
-        fchmodat(parent, name, 0700, 0);
+        if ((s.st_mode & 0700) != 0700) check(fchmodat(parent, name, 0700, 0), name);
         DIR *directory = fdopendir(openat(parent, name, O_RDONLY | O_DIRECTORY | O_CLOEXEC));
         if (!directory) return check(-1, name);
         for (const struct dirent *entry; (entry = readdir(directory));)
