@@ -739,7 +739,7 @@
             <configuration>
               <skip>${matrix.skip}</skip>
               <target>
-                <echo level="info" message="On two cores, the tests take 4 to 8 minutes, and the matrix on Maelstrom about 10."/>
+                <echo level="info" message="On two cores, the tests take 4 to 8 minutes, and the matrix on Maelstrom 20 to 30."/>
                 <echo level="info" message="-Dmaelstrom.skip leaves Maelstrom out. ./glomers run matrix takes a minute or two, on the simulator."/>
               </target>
             </configuration>

@@ -1,11 +1,16 @@
 (ns glomers.logs
   "Writes log-times.txt, which says when the nodes wrote the lines of their logs. The class LogTimes describes the file."
-  (:require [glomers.patching :refer [wrap!]])
-  (:import (java.io File)
+  (:require [clojure.java.io :as io]
+            [glomers.patching :refer [wrap!]])
+  (:import (java.io Writer)
            (java.time LocalDateTime)
            (java.time.temporal ChronoUnit)))
 
-(def ^:private file (atom nil))
+(def ^:private writer-in
+  "The one writer of a test's store. It is buffered, because many nodes log each message."
+  (memoize (fn [store] (io/writer (io/file store "log-times.txt")))))
+
+(def ^:private writer (atom nil))
 
 (defn- micros
   "The time on the clock of jepsen.log, which has the local time, although it says GMT."
@@ -13,14 +18,22 @@
   (.between ChronoUnit/MICROS (LocalDateTime/of 1970 1 1 0 0) (LocalDateTime/now)))
 
 (defn- record! [node]
-  (locking file
-    (spit @file (str (micros) " 0 1 " node "\n") :append true)))
+  (locking writer
+    (.write ^Writer @writer (str (micros) " 0 1 " node "\n"))))
 
 (wrap! 'maelstrom.process 'start-node!
        (fn [start]
          (fn [options]
-           (reset! file (-> (File. (str (:log-file options))) .getParentFile .getParentFile (File. "log-times.txt")))
+           (locking writer
+             (reset! writer (writer-in (.. (io/file (:log-file options)) getParentFile getParentFile))))
            (start options))))
+
+(wrap! 'maelstrom.process 'stop-node!
+       (fn [stop]
+         (fn [node]
+           (try
+             (stop node)
+             (finally (.flush ^Writer @writer))))))
 
 ; Maelstrom adds each line to the buffer of last lines just before it writes it to the log.
 (wrap! 'maelstrom.process 'stderr-thread
