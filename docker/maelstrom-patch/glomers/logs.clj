@@ -8,7 +8,10 @@
 
 (def ^:private writer-in
   "The one writer of a test's store. It is buffered, because many nodes log each message."
-  (memoize (fn [store] (io/writer (io/file store "log-times.txt")))))
+  (memoize (fn [store]
+             (let [^Writer writer (io/writer (io/file store "log-times.txt"))]
+               (.addShutdownHook (Runtime/getRuntime) (Thread. #(.flush writer)))
+               writer))))
 
 (def ^:private writer (atom nil))
 
@@ -27,13 +30,6 @@
            (locking writer
              (reset! writer (writer-in (.. (io/file (:log-file options)) getParentFile getParentFile))))
            (start options))))
-
-(wrap! 'maelstrom.process 'stop-node!
-       (fn [stop]
-         (fn [node]
-           (try
-             (stop node)
-             (finally (.flush ^Writer @writer))))))
 
 ; Maelstrom adds each line to the buffer of last lines just before it writes it to the log.
 (wrap! 'maelstrom.process 'stderr-thread
