@@ -34,8 +34,8 @@ public record BuildSummary(Path project, Instant start, boolean wereLintersSkipp
     private static final String ALL_SKIPS = "runner/target/skipped-tests.txt";
 
     /** The signs of findings, in a form that a terminal shows in any locale. */
-    private static final Map<String, String> IN_ASCII =
-            Map.of("−", "-", "–", "-", "×", "x", "≈", "~", "≤", "<=", "≥", ">=", "→", "->", "±", "+/-", "μ", "u", "·", "-");
+    private static final Map<String, String> IN_ASCII = Map.of(
+            "−", "-", "–", "-", "×", "x", "≈", "~", "≤", "<=", "≥", ">=", "→", "->", "±", "+/-", "μ", "u", "·", "-");
 
     public static void main(String[] arguments) throws IOException {
         // A path needs the bytes of its name, whatever the locale.

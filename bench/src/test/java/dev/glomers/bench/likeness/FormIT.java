@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
  */
 class FormIT {
     private static final int SEEDS = 5;
-    private static final List<String> OUR_KEYS = List.of(":bench ", ":net :faults ", ":net :services ", ":net :propagation-times ");
+    private static final List<String> OUR_KEYS =
+            List.of(":bench ", ":net :faults ", ":net :services ", ":net :propagation-times ");
 
     @Test
     void theResultsOfTheBenchHaveTheFormOfTheRealOnes() throws IOException {

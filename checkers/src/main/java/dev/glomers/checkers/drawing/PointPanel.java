@@ -1,13 +1,13 @@
 package dev.glomers.checkers.drawing;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
 import static java.util.stream.Collectors.toCollection;
 
 import dev.glomers.checkers.drawing.LabelPlacement.Spot;
 import dev.glomers.checkers.drawing.Layer.Kind;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 

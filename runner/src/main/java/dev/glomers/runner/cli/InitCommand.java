@@ -203,9 +203,11 @@ final class InitCommand extends GlomersCommand {
 
     private void requireValid(ExperimentReader.ReadResult result) {
         if (result instanceof ExperimentReader.ReadResult.Rejected rejected) {
-            String problems = rejected.problems().stream().map(Problem::toString).collect(Collectors.joining("\n"));
-            throw new UserError("glomers init: wrote nothing, because the experiment would not run:\n" + problems
-                    + "\nName a challenge, and your program with --node. In an empty directory, init writes a first node.");
+            String problems =
+                    rejected.problems().stream().map(Problem::toString).collect(Collectors.joining("\n"));
+            throw new UserError(
+                    "glomers init: wrote nothing, because the experiment would not run:\n" + problems
+                            + "\nName a challenge, and your program with --node. In an empty directory, init writes a first node.");
         }
     }
 
@@ -215,7 +217,8 @@ final class InitCommand extends GlomersCommand {
         } catch (IOException e) {
             throw new UncheckedIOException("Failed to write the project: " + e.getMessage(), e);
         }
-        out().println("Wrote " + file + " and a Maven project. Its node " + starter.scope() + ": " + StarterProject.MAIN);
+        out().println("Wrote " + file + " and a Maven project. Its node " + starter.scope() + ": "
+                + StarterProject.MAIN);
         out().println("Test it with: glomers run " + ShellWords.quoted(file));
         out().println("Once you have committed it, mvn verify fails if a change makes the node worse.");
         if (SearchPath.ours().find("glomers").isEmpty()) {

@@ -21,7 +21,8 @@ record StarterProject(Path directory, List<String> challenges) {
     /** Whether the directory has nothing that the user could mean as the node. */
     boolean hasRoom() {
         return CellDirectory.list(directory, "*").stream()
-                .allMatch(file -> NO_CODE.matcher(String.valueOf(file.getFileName())).matches());
+                .allMatch(file ->
+                        NO_CODE.matcher(String.valueOf(file.getFileName())).matches());
     }
 
     private boolean isForBroadcast() {
@@ -43,7 +44,8 @@ record StarterProject(Path directory, List<String> challenges) {
         Path ignored = directory.resolve(".gitignore");
         String earlier = Files.exists(ignored) ? Files.readString(ignored, StandardCharsets.ISO_8859_1) : "";
         String start = earlier.isEmpty() || earlier.endsWith("\n") ? "" : "\n";
-        Files.writeString(ignored, start + "/target/\n/results/\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        Files.writeString(
+                ignored, start + "/target/\n/results/\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
     private static String template(String name) {

@@ -126,9 +126,10 @@ final class ExplorerIT {
         assertEquals(4, browser.all(".explorer .name").size());
         assertEquals(
                 false,
-                browser.script("const boxes = [...document.querySelectorAll('.explorer .name')].map(name => name.getBBox());"
-                        + "return boxes.some((one, place) => boxes.slice(0, place).some(other =>"
-                        + " one.x < other.x + other.width && other.x < one.x + one.width && Math.abs(one.y - other.y) < 12))"),
+                browser.script(
+                        "const boxes = [...document.querySelectorAll('.explorer .name')].map(name => name.getBBox());"
+                                + "return boxes.some((one, place) => boxes.slice(0, place).some(other =>"
+                                + " one.x < other.x + other.width && other.x < one.x + one.width && Math.abs(one.y - other.y) < 12))"),
                 "names overlap");
     }
 

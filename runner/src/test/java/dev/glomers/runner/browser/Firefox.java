@@ -189,8 +189,8 @@ final class Firefox implements Tab {
 
     @Override
     public void close() {
-        List<ProcessHandle> all =
-                Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
+        List<ProcessHandle> all = Stream.concat(Stream.of(process.toHandle()), process.descendants())
+                .toList();
         socket.abort();
         all.forEach(ProcessHandle::destroyForcibly);
         process.onExit().join();

@@ -1,6 +1,5 @@
 package dev.glomers.runner.browser;
 
-import dev.glomers.runner.archive.Metric;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -9,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.SampleDetails;
 import dev.glomers.runner.archive.SampleRuns;
 import dev.glomers.runner.report.Reports;
@@ -53,11 +53,7 @@ final class KeyboardIT {
             }
         }
         ComparisonReport compared = ComparisonReport.of(
-                Archive.read(broadcast),
-                "base",
-                List.of(Archive.read(again)),
-                Metric.key(),
-                OptionalDouble.empty());
+                Archive.read(broadcast), "base", List.of(Archive.read(again)), Metric.key(), OptionalDouble.empty());
         comparison = folder.resolve("comparison.html");
         Files.writeString(comparison, compared.as(ComparisonReport.Format.HTML));
         browser = Browser.start();

@@ -66,11 +66,13 @@ final class PagesIT {
         String comparison = "./?base=%s&run=%s".formatted(sample.designs().toArray());
         try (ArchiveServer server = new ArchiveServer(sample.archive(), 0)) {
             assertAll(
-                    // The published report has no links to the pages of its tests, and no page links to the one that has them.
+                    // The published report has no links to the pages of its tests, and no page links to the one that
+                    // has them.
                     () -> assertSound(new Walk(tab, files).from(matrix + "report-with-cells.html?theme=dark")),
                     () -> assertSound(new Walk(tab, server.address()).from("designs/", comparison)),
                     () -> backRestoresEachChoice(tab, files.resolve(matrix + "report-with-cells.html")),
-                    () -> backRestoresEachChoice(tab, server.address().resolve(sample.designs().get(0) + "/report.html")),
+                    () -> backRestoresEachChoice(
+                            tab, server.address().resolve(sample.designs().get(0) + "/report.html")),
                     () -> exploreWorksTwiceAndTakesTheFocus(tab, files.resolve(matrix + "report.html")),
                     () -> aTestWithoutAPageHasItsCommand(tab, files.resolve(matrix + "report.html")));
         }
@@ -117,7 +119,8 @@ final class PagesIT {
         String shared = tab.evaluate("location.href");
 
         pressOn(tab, "#table a[href*='cell.html']", Keys.ENTER);
-        awaitAcrossPages(tab, "the test's page", () -> tab.evaluate("location.pathname").endsWith("/cell.html"));
+        awaitAcrossPages(
+                tab, "the test's page", () -> tab.evaluate("location.pathname").endsWith("/cell.html"));
         for (int step = views.size() - 1; step >= 0; step--) {
             go(tab, -1, views.get(step));
         }
@@ -131,9 +134,11 @@ final class PagesIT {
     private static void go(Tab tab, int steps, String expected) throws InterruptedException {
         String before = tab.evaluate("location.href");
         tab.evaluate("setTimeout(() => history.go(" + steps + "))");
-        awaitAcrossPages(tab, "another address than " + before, () -> tab.evaluate(
-                        "location.href !== `" + before + "` && document.readyState")
-                .equals("complete"));
+        awaitAcrossPages(
+                tab,
+                "another address than " + before,
+                () -> tab.evaluate("location.href !== `" + before + "` && document.readyState")
+                        .equals("complete"));
         assertEquals(expected, view(tab));
     }
 

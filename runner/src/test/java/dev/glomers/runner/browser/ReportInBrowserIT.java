@@ -1,7 +1,5 @@
 package dev.glomers.runner.browser;
 
-import dev.glomers.runner.archive.Metric;
-import java.util.TreeMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -12,6 +10,7 @@ import dev.glomers.runner.archive.CellDetail;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.HostileTexts;
+import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.archive.SampleDetails;
@@ -25,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -152,7 +152,8 @@ final class ReportInBrowserIT {
         List<SampleCells> cells = List.of(
                 SampleCells.at(Map.of("nemesis", "none")).with(Metric.STABLE_P95, 300),
                 SampleCells.at(Map.of("nemesis", "partition")).with(Metric.STABLE_P95, 2_584),
-                SampleCells.at(Map.of("nemesis", "partition-one-way")).ended(CellStatus.INVALID, 1, "A value was lost."));
+                SampleCells.at(Map.of("nemesis", "partition-one-way"))
+                        .ended(CellStatus.INVALID, 1, "A value was lost."));
         report(reported(SampleRuns.write(Archive.open(folder), "filtered", "Which?", cells, 3)), 1280);
         List<String> all = column("test");
 

@@ -61,16 +61,18 @@ record SampleArchive(Archive archive, Path matrix, List<String> designs) {
 
         Path matrix = copyOfMatrixOnMaelstrom(archive);
         Reports.write(Archive.read(matrix));
-        Reports.write(Archive.read(SampleNodes.course(archive, SampleNodes.names().subList(0, 3))));
+        Reports.write(
+                Archive.read(SampleNodes.course(archive, SampleNodes.names().subList(0, 3))));
         HuntReport.write(HuntRecord.read(SampleHunts.swarm(archive, SampleCells.START)), archive);
         ArchiveReport.write(archive);
         return new SampleArchive(archive, matrix, runs);
     }
 
     private static void glomers(Archive archive, int exitCode, String... words) {
-        Printed printed = Printed.by(
-                Stream.concat(Stream.of(words), Stream.of("--results", archive.folder().toString()))
-                        .toArray(String[]::new));
+        Printed printed = Printed.by(Stream.concat(
+                        Stream.of(words),
+                        Stream.of("--results", archive.folder().toString()))
+                .toArray(String[]::new));
         assertEquals(exitCode, printed.exitCode(), printed.out() + printed.err());
     }
 

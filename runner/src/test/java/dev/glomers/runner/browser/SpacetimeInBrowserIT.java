@@ -71,7 +71,10 @@ final class SpacetimeInBrowserIT {
             look(browser, page.toUri());
             assertEquals(List.of(), browser.requestsThatLeft());
             // An earlier release has written another script.
-            Files.writeString(page, Files.readString(folder.resolve("store/latest/spacetime.html")).replace("use strict", "old"));
+            Files.writeString(
+                    page,
+                    Files.readString(folder.resolve("store/latest/spacetime.html"))
+                            .replace("use strict", "old"));
             PackedStore.pack(page.resolveSibling(""));
             look(browser, server.address().resolve("trial/run/cells/a/store/spacetime.html"));
             for (String scheme : Browser.SCHEMES) {
@@ -149,7 +152,9 @@ final class SpacetimeInBrowserIT {
 
     private static void findsALabel(Browser browser) {
         browser.the("#text").sendKeys("gossip value=40");
-        assertTrue(browser.the("#matches").getText().matches("\\d of 6"), browser.the("#matches").getText());
+        assertTrue(
+                browser.the("#matches").getText().matches("\\d of 6"),
+                browser.the("#matches").getText());
         assertEquals(true, browser.script("look(); return isInView(matches[match])"));
     }
 

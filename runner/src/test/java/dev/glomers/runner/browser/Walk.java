@@ -25,15 +25,16 @@ import org.apache.commons.io.function.Uncheck;
 final class Walk {
     static final int PHONE = 390;
 
-    private static final String CHECKS = Uncheck.get(
-            () -> IOUtils.toString(Objects.requireNonNull(Walk.class.getResource("checks.js")), UTF_8));
+    private static final String CHECKS =
+            Uncheck.get(() -> IOUtils.toString(Objects.requireNonNull(Walk.class.getResource("checks.js")), UTF_8));
 
     /** The other files are those of Jepsen's store. */
     private static final Pattern OUR_PAGE =
             Pattern.compile("[^/]*\\.html|.*/(report[a-z-]*|cell|spacetime|nodes/.*)\\.html");
 
     /** A script resolves these: the dialog of a test in a report, and any moment in a diagram. */
-    private static final Pattern SCRIPTED_ANCHOR = Pattern.compile(".*/(report[a-z-]*\\.html#c\\d+|spacetime\\.html[?#].*)");
+    private static final Pattern SCRIPTED_ANCHOR =
+            Pattern.compile(".*/(report[a-z-]*\\.html#c\\d+|spacetime\\.html[?#].*)");
 
     private final Tab tab;
     private final URI root;
@@ -70,7 +71,10 @@ final class Walk {
 
     /** Returns the pages of new kinds to which this one links. */
     private List<URI> visit(URI page) throws InterruptedException {
-        tab.open(page, PHONE).await("the unpacking", () -> tab.evaluate("document.title !== 'Packed'").equals("true"));
+        tab.open(page, PHONE)
+                .await(
+                        "the unpacking",
+                        () -> tab.evaluate("document.title !== 'Packed'").equals("true"));
         List<String> found = new ArrayList<>(call(tab, "problemsOfPage()"));
         List<URI> next = new ArrayList<>();
         for (String address : call(tab, "links()")) {
@@ -87,7 +91,8 @@ final class Walk {
                 found.add("This link is dead: " + address);
             } else if (isNewKind) {
                 kinds.add(kindOf(link));
-                next.add(URI.create(call(tab, "addressOnClick(`" + address + "`)").get(0)));
+                next.add(URI.create(
+                        call(tab, "addressOnClick(`" + address + "`)").get(0)));
             }
         }
         found.addAll(tab.console());

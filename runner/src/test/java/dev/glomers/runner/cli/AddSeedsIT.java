@@ -134,7 +134,9 @@ final class AddSeedsIT {
 
         // So small a change takes six seeds to be clear.
         assertEquals(4, printed.exitCode(), printed::toString);
-        assertTrue(printed.out().matches("(?s).*messages per operation[^\n]*\\s+in nemesis=none, ?node-count=3.*"), printed.out());
+        assertTrue(
+                printed.out().matches("(?s).*messages per operation[^\n]*\\s+in nemesis=none, ?node-count=3.*"),
+                printed.out());
     }
 
     @Test

@@ -105,9 +105,13 @@ final class ArchiveCommandsIT {
         String shown = glomers("show", "chosen").out();
         assertTrue(shown.contains("=1+1 <b>350 ms</b> 'it'") && !shown.contains("\u001b"), shown);
         assertFalse(Files.readString(run.resolve("report.html")).contains("<b>350"));
-        JsonNode row = new JsonMapper().readTree(glomers("query", words, "--format=json").out());
-        assertEquals(List.of("chosen", note), row.get(0).valueStream().map(JsonNode::asString).toList());
-        JsonNode json = new JsonMapper().readTree(glomers("show", "chosen", "--format=json").out());
+        JsonNode row = new JsonMapper()
+                .readTree(glomers("query", words, "--format=json").out());
+        assertEquals(
+                List.of("chosen", note),
+                row.get(0).valueStream().map(JsonNode::asString).toList());
+        JsonNode json = new JsonMapper()
+                .readTree(glomers("show", "chosen", "--format=json").out());
         assertEquals(note, json.get("note").asString());
         String csv = glomers("query", "--format=csv").out();
         assertTrue(csv.contains(",chosen,") && csv.contains("'=1+1 <b>350 ms</b>"), csv);
@@ -187,7 +191,8 @@ final class ArchiveCommandsIT {
 
         for (Said said : List.of(glomers("list"), glomers("query", "--format=csv"))) {
             assertEquals(ExitCode.MET.code(), said.exitCode());
-            assertEquals(1, said.out().lines().filter(line -> line.contains("whole")).count(), said.out());
+            assertEquals(
+                    1, said.out().lines().filter(line -> line.contains("whole")).count(), said.out());
             assertFalse(said.out().contains("trial"), said.out());
             assertTrue(said.err().startsWith("skipped: " + broken.resolve("run.json") + ": is truncated"), said.err());
         }

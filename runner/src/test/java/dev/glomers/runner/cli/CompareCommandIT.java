@@ -75,7 +75,10 @@ final class CompareCommandIT {
 
     @Test
     void aRegressionBeyondTheThresholdIsExitCodeOne() {
-        assertEquals(1, glomers("compare", runOfThreeSeeds(1), runOfThreeSeeds(2), "--threshold", "5%").exitCode());
+        assertEquals(
+                1,
+                glomers("compare", runOfThreeSeeds(1), runOfThreeSeeds(2), "--threshold", "5%")
+                        .exitCode());
         assertEquals(0, glomers("compare", first, second, "--threshold", "125%").exitCode());
         assertEquals(0, glomers("compare", second, first, "--threshold", "5%").exitCode());
         assertEquals(0, glomers("compare", first, second).exitCode(), "nothing was to be judged");
@@ -109,7 +112,8 @@ final class CompareCommandIT {
                 .filter(run -> run.startsWith(results.resolve("e")))
                 .toList();
 
-        assertTrue(Files.readString(runs.get(0).resolve("effects.csv")).contains(",stable-latency.p95,latency,10,100,"));
+        assertTrue(
+                Files.readString(runs.get(0).resolve("effects.csv")).contains(",stable-latency.p95,latency,10,100,"));
         String page = glomers("compare", runs.get(0).toString(), runs.get(1).toString(), "--format=html")
                 .out();
         assertTrue(page.contains(Metric.STABLE_P95.words() + ":"), "the title of a plot");

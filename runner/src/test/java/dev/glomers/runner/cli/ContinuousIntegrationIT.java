@@ -228,7 +228,9 @@ final class ContinuousIntegrationIT {
 
     @Test
     void theActionFetchesABaseThatTheCloneLacksAndRunsTheGate() throws Exception {
-        script("bin/git", "case $* in *--verify*) exit 1 ;; fetch*' origin main') ;; *FETCH_HEAD) echo 3f2a1bc ;; *) exit 9 ;; esac");
+        script(
+                "bin/git",
+                "case $* in *--verify*) exit 1 ;; fetch*' origin main') ;; *FETCH_HEAD) echo 3f2a1bc ;; *) exit 9 ;; esac");
 
         playAction(Map.of("experiment", "my perf.yaml", "base", "origin/main", "threshold", "5%", "build", "make"));
 
@@ -295,7 +297,8 @@ final class ContinuousIntegrationIT {
         assertFits(wholeJob.path("with"), workflow.at("/on/workflow_call/inputs"));
         assertFits(step(workflow, "$/.github/actions/challenges").path("with"), action);
         for (JsonNode job : List.of(ownJob, example("gate.yml"))) {
-            assertFits(step(job, "OWNER/glomers/.github/actions/challenges@COMMIT").path("with"), action);
+            assertFits(
+                    step(job, "OWNER/glomers/.github/actions/challenges@COMMIT").path("with"), action);
         }
     }
 

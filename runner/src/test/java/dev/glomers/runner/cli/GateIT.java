@@ -55,7 +55,8 @@ final class GateIT {
     }
 
     private void write(String node) throws IOException {
-        assertTrue(Files.writeString(directory.resolve("node.py"), node).toFile().setExecutable(true));
+        assertTrue(
+                Files.writeString(directory.resolve("node.py"), node).toFile().setExecutable(true));
     }
 
     /** Returns the output. The script finds the launcher as glomers in its PATH. */

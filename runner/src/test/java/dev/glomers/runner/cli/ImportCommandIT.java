@@ -341,10 +341,15 @@ final class ImportCommandIT {
     @Test
     void renamedResultsOfOnePersonAreNoClassAndNoRepeats() throws IOException {
         List<String> kept = List.of(
-                "broadcast/20250301T120000-star", "broadcast/20250301T130000+0100-flood", "g-counter/2025-03-02", "3b/first", "3b/second");
+                "broadcast/20250301T120000-star",
+                "broadcast/20250301T130000+0100-flood",
+                "g-counter/2025-03-02",
+                "3b/first",
+                "3b/second");
         for (String name : kept) {
             Files.writeString(
-                    Files.createDirectories(folder.resolve("runs").resolve(name)).resolve("results.edn"),
+                    Files.createDirectories(folder.resolve("runs").resolve(name))
+                            .resolve("results.edn"),
                     "{:stats {:count %s}, :workload {:valid? true}, :valid? true}".formatted(kept.indexOf(name)));
         }
 

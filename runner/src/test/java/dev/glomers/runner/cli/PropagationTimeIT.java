@@ -39,7 +39,8 @@ final class PropagationTimeIT {
         Path results = folder.resolve("results");
         PrintWriter out = new PrintWriter(new StringWriter());
         Main.run(List.of("run", file.toString(), "--engine=simulator", "--seed=1", "--results=" + results), out, out);
-        List<CellRecord> cells = Archive.read(Archive.open(results).runs().get(0)).cells();
+        List<CellRecord> cells =
+                Archive.read(Archive.open(results).runs().get(0)).cells();
 
         assertEquals(
                 List.of(Outcome.PASSED, Outcome.FAILED, Outcome.UNDECIDED),

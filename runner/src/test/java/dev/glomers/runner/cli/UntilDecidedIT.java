@@ -51,7 +51,8 @@ final class UntilDecidedIT {
         Path file = Files.writeString(directory.resolve("trial.yaml"), experiment);
         return glomers(
                 exitCode,
-                Stream.concat(Stream.of("run", file.toString()), Stream.of(flags)).toArray(String[]::new));
+                Stream.concat(Stream.of("run", file.toString()), Stream.of(flags))
+                        .toArray(String[]::new));
     }
 
     private Run newest() {
@@ -59,7 +60,9 @@ final class UntilDecidedIT {
     }
 
     private static List<Integer> repeats(Run run) {
-        return CellGroup.of(run.cells()).stream().map(group -> group.cells().size()).toList();
+        return CellGroup.of(run.cells()).stream()
+                .map(group -> group.cells().size())
+                .toList();
     }
 
     private static List<String> tests(Run run) {

@@ -27,7 +27,8 @@ final class RivalsIT {
             options: {node-count: 2, time-limit: 2, rate: 10}
             """;
 
-    private static final Path NODE = Path.of("src/test/resources/nodes/gossiping_counter.py").toAbsolutePath();
+    private static final Path NODE =
+            Path.of("src/test/resources/nodes/gossiping_counter.py").toAbsolutePath();
 
     @TempDir
     private Path folder = Path.of("");
@@ -43,7 +44,8 @@ final class RivalsIT {
     }
 
     private Run runText(String designs) throws IOException {
-        return run(Files.writeString(folder.resolve("rivals.yaml"), HEAD + designs).toString());
+        return run(
+                Files.writeString(folder.resolve("rivals.yaml"), HEAD + designs).toString());
     }
 
     private static List<String> compared(Run run) {

@@ -52,7 +52,9 @@ public final class StoredJournal {
     public void sent(NetJournal.Event event, Message message) {
         advanceTo(event);
         if (Packet.isClient(message.src())) {
-            requestTimes.computeIfAbsent(message.type(), type -> new ArrayList<>()).add(nowNanos);
+            requestTimes
+                    .computeIfAbsent(message.type(), type -> new ArrayList<>())
+                    .add(nowNanos);
         }
         if (recorded.isFull()) {
             recorded.skip();
@@ -85,7 +87,8 @@ public final class StoredJournal {
         long lastCoveredNanos = nowNanos - beginNanos + SEND_DELAY_NANOS;
         // A crash can cut a journal short, and a store may have none.
         if (journal.events().isEmpty()
-                || history.clientOps().anyMatch(op -> op.type() == OpType.INVOKE && op.timeNanos() > lastCoveredNanos)) {
+                || history.clientOps()
+                        .anyMatch(op -> op.type() == OpType.INVOKE && op.timeNanos() > lastCoveredNanos)) {
             journal.markIncomplete();
         }
         return journal;

@@ -59,7 +59,8 @@ public final class StoredSpacetime {
      *
      * @param lines passes the nodes' log lines to a reader
      */
-    public static Optional<Spacetime> of(Path store, History history, Supplier<MessageJournal> messages, Consumer<Consumer<LogLine>> lines)
+    public static Optional<Spacetime> of(
+            Path store, History history, Supplier<MessageJournal> messages, Consumer<Consumer<LogLine>> lines)
             throws IOException {
         Optional<Scene> scene = scene(store, history);
         if (scene.isEmpty()) {
@@ -69,7 +70,8 @@ public final class StoredSpacetime {
         Map<?, ? extends @Nullable Object> results = results(store);
         List<Finding> blames = results.isEmpty() ? List.of() : BlamedOps.of(results, cycles(store), history);
         Optional<Diagnosis> diagnosis = blames.isEmpty() ? Optional.empty() : diagnose(scene.get(), journal, results);
-        Overflow overflow = new StoredOverflow(store, history, journal.messages().size(), lines);
+        Overflow overflow =
+                new StoredOverflow(store, history, journal.messages().size(), lines);
         List<Finding> findings = diagnosis.map(cause -> cause.leading(blames)).orElse(blames);
         return Optional.of(new Spacetime(scene.get(), journal, List.of(), findings, overflow));
     }
@@ -104,7 +106,8 @@ public final class StoredSpacetime {
                 history));
     }
 
-    private static List<String> told(Path store, Map<?, ? extends @Nullable Object> results, History history, Supplier<MessageJournal> messages)
+    private static List<String> told(
+            Path store, Map<?, ? extends @Nullable Object> results, History history, Supplier<MessageJournal> messages)
             throws IOException {
         Optional<Scene> scene = scene(store, history);
         List<Finding> findings = scene.isEmpty() ? List.of() : BlamedOps.of(results, Map.of(), history);
@@ -140,7 +143,8 @@ public final class StoredSpacetime {
         MessageJournal journal = scene.nodes().isEmpty()
                 ? new StoredJournal().during(scene.history())
                 : StoredJournal.read(store, scene.history());
-        Overflow overflow = new StoredOverflow(store, scene.history(), journal.messages().size(), reader -> {});
+        Overflow overflow =
+                new StoredOverflow(store, scene.history(), journal.messages().size(), reader -> {});
         return new Spacetime(scene, journal, List.of(), blames, overflow);
     }
 

@@ -53,8 +53,8 @@ record LogEntry(String time, String thread, String logger, String message, List<
         for (Pattern form : List.of(BENCH, JEPSEN, CONSOLE)) {
             Matcher entry = form.matcher(line);
             if (entry.matches()) {
-                return Optional.of(
-                        new LogEntry(entry.group(1), entry.group(2), entry.group(3), entry.group(4), new ArrayList<>()));
+                return Optional.of(new LogEntry(
+                        entry.group(1), entry.group(2), entry.group(3), entry.group(4), new ArrayList<>()));
             }
         }
         return Optional.empty();

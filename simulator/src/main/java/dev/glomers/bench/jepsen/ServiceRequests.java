@@ -19,7 +19,9 @@ final class ServiceRequests {
             lastTypes.put(message.dest(), String.valueOf(message.get("type")));
         } else if (event.isSend() && lastTypes.containsKey(message.src())) {
             counts.add(
-                    message.src(), lastTypes.remove(message.src()), message.get("code") instanceof Long code ? code : null);
+                    message.src(),
+                    lastTypes.remove(message.src()),
+                    message.get("code") instanceof Long code ? code : null);
         }
     }
 

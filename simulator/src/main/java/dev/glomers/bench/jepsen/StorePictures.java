@@ -59,7 +59,9 @@ public final class StorePictures {
 
     static boolean lacksMessages(Path store) {
         File history = store.resolve("history.edn").toFile();
-        return Files.notExists(store.resolve("spacetime.html")) && history.isFile() && history.length() <= MAX_HISTORY_BYTES;
+        return Files.notExists(store.resolve("spacetime.html"))
+                && history.isFile()
+                && history.length() <= MAX_HISTORY_BYTES;
     }
 
     private static void drawAnomalies(@Nullable Object results, StoredHistory history, Path store) throws IOException {

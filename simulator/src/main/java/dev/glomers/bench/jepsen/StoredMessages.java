@@ -36,7 +36,8 @@ record StoredMessages(
         MessageWarnings warnings = new MessageWarnings();
         ServiceRequests services = new ServiceRequests();
         StoredJournal journal = new StoredJournal();
-        Optional<ValueFollower> follower = store.flatMap(StoredMessages::workloadOf).flatMap(ValueFollower::of);
+        Optional<ValueFollower> follower =
+                store.flatMap(StoredMessages::workloadOf).flatMap(ValueFollower::of);
         store.ifPresent(directory -> NetJournal.read(directory, event -> {
             services.add(event);
             if (event.isSend()) {

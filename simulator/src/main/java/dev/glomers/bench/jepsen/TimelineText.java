@@ -30,8 +30,12 @@ public final class TimelineText {
                 ? BigDecimal.valueOf(entry.micros().getAsLong(), 6).toPlainString() + "s"
                 : "?";
         String node = entry.node().isEmpty() ? "-" : ControlCharacters.escaped(entry.node());
-        String beginning =
-                String.format(Locale.ROOT, columns, time, node.replace('\n', ' '), entry.kind().label());
+        String beginning = String.format(
+                Locale.ROOT,
+                columns,
+                time,
+                node.replace('\n', ' '),
+                entry.kind().label());
         String text = ControlCharacters.escaped(Secrets.maskOutput(entry.text()));
         return Stream.of(text.split("\n", -1)).map(line -> beginning + line).toList();
     }
@@ -51,12 +55,13 @@ public final class TimelineText {
         StringBuilder text = new StringBuilder();
         timeline.readWithoutMessages(entry -> {
             if (text.length() < MAX_FILE_LENGTH) {
-                format.lines(entry)
-                        .forEach(line -> text.append(shortened(line)).append('\n'));
+                format.lines(entry).forEach(line -> text.append(shortened(line)).append('\n'));
             }
         });
         if (!timeline.hasTimesOfLogs()) {
-            text.insert(0, "The nodes' lines come last, because Maelstrom stores their times only with the option log-stderr.\n");
+            text.insert(
+                    0,
+                    "The nodes' lines come last, because Maelstrom stores their times only with the option log-stderr.\n");
         }
         if (text.length() >= MAX_FILE_LENGTH) {
             text.append("This file ends here. glomers logs prints the whole timeline.\n");
@@ -70,6 +75,7 @@ public final class TimelineText {
     private static String shortened(String line) {
         return line.length() <= MAX_LINE_LENGTH
                 ? line
-                : Cut.at(line, MAX_LINE_LENGTH - 100, " ... ") + line.substring(line.offsetByCodePoints(line.length(), -90));
+                : Cut.at(line, MAX_LINE_LENGTH - 100, " ... ")
+                        + line.substring(line.offsetByCodePoints(line.length(), -90));
     }
 }

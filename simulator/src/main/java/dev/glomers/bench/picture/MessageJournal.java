@@ -142,7 +142,9 @@ public final class MessageJournal implements NetworkLog {
                 continue;
             }
             if (event.isSend) {
-                List<Long> arrivals = message.arrivals.stream().map(nanos -> nanos - beginNanos).toList();
+                List<Long> arrivals = message.arrivals.stream()
+                        .map(nanos -> nanos - beginNanos)
+                        .toList();
                 message.packet.setPosition(later.messages.size());
                 copies[message.number] =
                         new Message(later.messages.size(), message.packet, message.sentNanos - beginNanos, arrivals);

@@ -127,8 +127,8 @@ public final class OverflowFile implements Overflow, AutoCloseable {
         }
         try {
             file.out().flush();
-            DataInputStream in = new DataInputStream(
-                    new BufferedInputStream(Channels.newInputStream(file.channel().position(0)), BUFFER_BYTES));
+            DataInputStream in = new DataInputStream(new BufferedInputStream(
+                    Channels.newInputStream(file.channel().position(0)), BUFFER_BYTES));
             for (long event = 0; event < events; event++) {
                 readEvent(in, messages, lines);
             }

@@ -337,7 +337,15 @@ public final class Spacetime {
                 ? Long.MAX_VALUE
                 : all.get(MAX_IN_PICTURE).sentNanos();
         Spacetime run = new Spacetime(
-                scene, journal, List.of(), List.of(), Overflow.NONE, MAX_IN_PICTURE, endNanos, Optional.empty(), Set.of());
+                scene,
+                journal,
+                List.of(),
+                List.of(),
+                Overflow.NONE,
+                MAX_IN_PICTURE,
+                endNanos,
+                Optional.empty(),
+                Set.of());
         if (all.isEmpty()) {
             run.leftOut.add("No message was sent.");
         }

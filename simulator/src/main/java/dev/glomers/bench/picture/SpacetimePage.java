@@ -166,7 +166,8 @@ final class SpacetimePage {
             messages.append(',').append(length(arrow.from(), arrow.to())).append(',');
             index = from;
             String body = bodyOf(packet);
-            messages.append(body.length() <= max ? body : bodyOf(cut(packet, max))).append(']');
+            messages.append(body.length() <= max ? body : bodyOf(cut(packet, max)))
+                    .append(']');
         }
         return messages.toString();
     }

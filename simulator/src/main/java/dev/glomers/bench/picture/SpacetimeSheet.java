@@ -41,6 +41,7 @@ final class SpacetimeSheet {
     private static final double NARROWEST_LANE = 62;
     /** The arrow of a lost message ends so far before the line of its receiver. */
     private static final int LOST_GAP = 12;
+
     private static final int MAX_LINES = 4;
     private static final int VALUE = 80;
     private static final String STYLE = WordTable.text(SpacetimeSheet.class, "sheet.css");

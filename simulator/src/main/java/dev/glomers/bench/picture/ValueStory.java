@@ -260,7 +260,8 @@ final class ValueStory {
                 .toList();
         Optional<String> sender = all.stream()
                 .filter(message -> !message.packet().isSegment())
-                .filter(message -> possibleCarriers.stream().noneMatch(other -> other.dest().equals(message.dest())))
+                .filter(message -> possibleCarriers.stream()
+                        .noneMatch(other -> other.dest().equals(message.dest())))
                 .reduce((earlier, later) -> later)
                 .map(Message::src)
                 .or(() -> all.stream().map(Message::src).min(Comparator.comparing(src -> !src.equals(origin))));

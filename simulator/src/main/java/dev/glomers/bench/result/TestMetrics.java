@@ -17,8 +17,13 @@ import java.util.Optional;
  * @param costs on what a valid test spent most of its messages and time; empty unless its pictures were drawn
  */
 public record TestMetrics(
-        NetworkStats messages, double nodeCpuSeconds, Optional<MachineLoad> machineLoad, Optional<Propagation> propagation, List<Cost> costs) {
-    public static final TestMetrics NONE = new TestMetrics(new NetworkStats(), 0, Optional.empty(), Optional.empty(), List.of());
+        NetworkStats messages,
+        double nodeCpuSeconds,
+        Optional<MachineLoad> machineLoad,
+        Optional<Propagation> propagation,
+        List<Cost> costs) {
+    public static final TestMetrics NONE =
+            new TestMetrics(new NetworkStats(), 0, Optional.empty(), Optional.empty(), List.of());
 
     public TestMetrics withCosts(List<Cost> sentences) {
         return new TestMetrics(messages, nodeCpuSeconds, machineLoad, propagation, sentences);

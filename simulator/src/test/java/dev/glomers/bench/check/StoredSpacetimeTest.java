@@ -74,6 +74,8 @@ class StoredSpacetimeTest {
 
     @Test
     void aFolderWithoutATestHasNone(@TempDir Path folder) throws IOException {
-        assertEquals(Optional.empty(), StoredSpacetime.of(folder, new History(List.of()), () -> new MessageJournal(() -> 0), reader -> {}));
+        assertEquals(
+                Optional.empty(),
+                StoredSpacetime.of(folder, new History(List.of()), () -> new MessageJournal(() -> 0), reader -> {}));
     }
 }

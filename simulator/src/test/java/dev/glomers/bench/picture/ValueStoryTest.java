@@ -95,7 +95,8 @@ class ValueStoryTest {
         lost(1020, "n1", "n2", "{\"type\":\"gossip\",\"values\":[13]}");
         send(9500, "n0", "n1", "{\"type\":\"gossip\",\"values\":[]}");
         Scene scene = new Scene("broadcast", "", List.of("n0", "n1", "n2"), 3, Fault.kinds(), script.history());
-        List<Anomaly> anomalies = SetFullChecker.of("broadcast").check(scene.history()).anomalies();
+        List<Anomaly> anomalies =
+                SetFullChecker.of("broadcast").check(scene.history()).anomalies();
 
         String cause = MessageCauses.find(scene, journal, anomalies, false).orElseThrow();
 
@@ -113,7 +114,8 @@ class ValueStoryTest {
         Scene scene = new Scene("broadcast", "", List.of("n0", "n1", "n2"), 3, Fault.kinds(), script.history());
         Verdict verdict = SetFullChecker.of("broadcast").check(scene.history());
 
-        Diagnosis cause = MessageCauses.diagnose(scene, journal, verdict.anomalies(), false).orElseThrow();
+        Diagnosis cause = MessageCauses.diagnose(scene, journal, verdict.anomalies(), false)
+                .orElseThrow();
         List<String> stories = Spacetime.stories(scene, journal, cause.leading(BlamedOps.of(verdict, scene.history())));
 
         assertTrue(cause.text().startsWith("n0 sent 13 to n2 once"), cause::text);

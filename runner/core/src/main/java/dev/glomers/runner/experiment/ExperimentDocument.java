@@ -129,7 +129,10 @@ final class ExperimentDocument {
                 entries.get(RACE_TESTS).flatMap(this::raceTests).or(() -> defaultRaceTests),
                 entries.get("nodes").filter(NodesReader::findsDirectories).isPresent(),
                 coverage,
-                cases.stream().filter(each -> !each.fixesSeeds()).map(Case::name).toList(),
+                cases.stream()
+                        .filter(each -> !each.fixesSeeds())
+                        .map(Case::name)
+                        .toList(),
                 SharedSeed.amongTwins(
                         cells, cell -> Optional.of(cell.resolvedNode()).filter(NodeSpec.Command.class::isInstance)),
                 problems.warnings());

@@ -119,7 +119,8 @@ public record NodeInGit(Cell cell, NodeSpec.Command command, NodeSetup setup, St
                     .flatMap(project -> project.buildFiles().stream())
                     .anyMatch(file -> has(commit, file));
         }
-        boolean isInRepository = root(folder()).filter(here.mainFile()::startsWith).isPresent();
+        boolean isInRepository =
+                root(folder()).filter(here.mainFile()::startsWith).isPresent();
         return !isInRepository || has(commit, here.mainFile());
     }
 

@@ -97,9 +97,11 @@ public record ArchiveReport(
             String verdict = run.brokenProgram().map(it -> it + " ").orElse("")
                     + RunVerdict.of(run.table()).words();
             // The two engines may have tested different versions of the user's node.
-            String version = new TestedCommits(run.summary().provenance()).nodes().isEmpty()
-                    ? ""
-                    : SafeText.visible(ProvenanceLines.version(run.summary().provenance())) + ", ";
+            String version =
+                    new TestedCommits(run.summary().provenance()).nodes().isEmpty()
+                            ? ""
+                            : SafeText.visible(ProvenanceLines.version(
+                                            run.summary().provenance())) + ", ";
             String origin = version + (run.summary().isQuick() ? "quick run on " : "on ") + run.harness() + ", "
                     + date(run.summary().start());
             return new Answer(markOf(run), verdict, origin, run.link());
@@ -255,8 +257,10 @@ public record ArchiveReport(
     }
 
     private static RenderedHistory historyOf(String name, List<ListedRun> runs, List<String> stamps) {
-        List<HistoryChart> charts =
-                History.of(runs).stream().map(HistoryChart::of).sorted(Comparator.comparingInt(HistoryChart::rank)).toList();
+        List<HistoryChart> charts = History.of(runs).stream()
+                .map(HistoryChart::of)
+                .sorted(Comparator.comparingInt(HistoryChart::rank))
+                .toList();
         String html = charts.isEmpty() ? "" : Assets.renderPart("runHistory.jte", new Histories(name, charts));
         List<ListedRun> complete = runs.stream()
                 .filter(run -> run.isComplete() && run.summary().planned() > 1)
@@ -301,8 +305,16 @@ public record ArchiveReport(
         String question = runs.isEmpty()
                 ? hunts.get(0).hunt().run().question()
                 : runs.get(0).summary().question();
-        return Optional.of(
-                new Section(series.id(), series.title(), question, answers(runs, hunts), Highlight.of(runs), history, rows, older, hunts));
+        return Optional.of(new Section(
+                series.id(),
+                series.title(),
+                question,
+                answers(runs, hunts),
+                Highlight.of(runs),
+                history,
+                rows,
+                older,
+                hunts));
     }
 
     /** The newest run on the simulator and the newest one on Maelstrom, the newer one first. */

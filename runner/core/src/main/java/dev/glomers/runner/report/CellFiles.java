@@ -46,11 +46,13 @@ public final class CellFiles {
             new Link("store/rate.png", "ops per second over time"),
             new Link("store/realtime-lag.png", "how far polls lag behind the log"),
             new Link("store/unseen.png", "acknowledged messages that no poll has seen"));
+
     private static final Pattern NUMBER = Pattern.compile("\\d+");
 
     /** Sorts the numbers in names by value: n1, n2, n10. */
-    public static final Comparator<String> ORDER = Comparator.comparing((String name) ->
-                    NUMBER.matcher(name).replaceAll(number -> "0".repeat(Math.max(0, 20 - number.group().length())) + number.group()))
+    public static final Comparator<String> ORDER = Comparator.comparing((String name) -> NUMBER.matcher(name)
+                    .replaceAll(number ->
+                            "0".repeat(Math.max(0, 20 - number.group().length())) + number.group()))
             .thenComparing(Comparator.naturalOrder());
 
     private CellFiles() {}

@@ -139,7 +139,8 @@ public record CellPage(
                 .filter(file -> file.path().startsWith("store/" + Store.TIMELINE))
                 .map(file -> new CellFiles.Link(file.path(), "All logs, ops and faults, with their times"));
         Stream<CellFiles.Link> ofNodes = logs().stream()
-                .filter(log -> detail.lastWords().stream().anyMatch(said -> said.node().equals(log.meaning())))
+                .filter(log ->
+                        detail.lastWords().stream().anyMatch(said -> said.node().equals(log.meaning())))
                 .map(log -> new CellFiles.Link(log.path(), "The log of " + log.meaning()));
         return Stream.concat(ofNodes, timeline).toList();
     }

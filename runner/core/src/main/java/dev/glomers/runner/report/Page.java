@@ -1,8 +1,5 @@
 package dev.glomers.runner.report;
 
-import java.util.ArrayList;
-import java.util.function.UnaryOperator;
-import java.util.LinkedHashMap;
 import static java.util.stream.Collectors.joining;
 
 import dev.glomers.checkers.drawing.Chart;
@@ -22,11 +19,14 @@ import dev.glomers.runner.report.format.SafeText;
 import dev.glomers.runner.report.format.StatusMark;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,7 +105,9 @@ public record Page(
         List<Entry> entries = new ArrayList<>();
         for (Answer each : answers) {
             UnaryOperator<String> title = subject -> each.name().isEmpty() ? subject : each.name();
-            each.choice().ifPresent(it -> entries.add(new Entry(anchorOfChoice(each), title.apply("choice"), it.sentence())));
+            each.choice()
+                    .ifPresent(
+                            it -> entries.add(new Entry(anchorOfChoice(each), title.apply("choice"), it.sentence())));
             each.findings()
                     .forEach(it -> entries.add(
                             new Entry(anchor(it), title.apply(it.metric().words()), it.sentence())));

@@ -1,7 +1,5 @@
 package dev.glomers.runner.report;
 
-import dev.glomers.runner.report.command.RerunCommands;
-import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
@@ -10,9 +8,11 @@ import dev.glomers.runner.archive.EngineNames;
 import dev.glomers.runner.archive.HarnessKind;
 import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.PackedCells;
+import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.TrimmedCell;
 import dev.glomers.runner.report.analysis.Parameter;
 import dev.glomers.runner.report.analysis.Variation;
+import dev.glomers.runner.report.command.RerunCommands;
 import dev.glomers.runner.report.command.TestHints;
 import dev.glomers.runner.report.format.CheckedExpectation;
 import dev.glomers.runner.report.format.SafeText;
@@ -142,7 +142,8 @@ record PageData(Variation variation, CellAddresses addresses, int longestText, M
         return RerunCommands.of(cell, run.manifest(), run.directory()).stream()
                 .limit(1)
                 .flatMap(way -> Stream.of(way.glomers(), way.harness()))
-                .map(command -> Stream.of(command.split(" ", -1)).map(this::word).toList())
+                .map(command ->
+                        Stream.of(command.split(" ", -1)).map(this::word).toList())
                 .toList();
     }
 

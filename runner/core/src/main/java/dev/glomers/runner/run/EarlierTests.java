@@ -34,7 +34,10 @@ public final class EarlierTests {
 
     /** The newest record of a test with this id. That of a revision says nothing about the working tree, nor the other way round. */
     Optional<TestRecord> recordOf(Cell cell) {
-        boolean isOfWorkingTree = cell.setup().flatMap(NodeSetup::built).flatMap(NodeSetup.Built::checkout).isEmpty();
+        boolean isOfWorkingTree = cell.setup()
+                .flatMap(NodeSetup::built)
+                .flatMap(NodeSetup.Built::checkout)
+                .isEmpty();
         return folders(cell)
                 .flatMap(folder -> TestRecord.in(folder).stream())
                 .filter(record -> record.build().commit().isEmpty() == isOfWorkingTree)

@@ -41,13 +41,16 @@ public final class KnownRuns {
     public KnownRuns(Archive archive, List<Cell> cells, RunManifest manifest, Engine engine, RunOptions options) {
         this.archive = archive;
         boolean isReusable = !options.runsTwice()
-                && options.races().budget().filter(budget -> !budget.time().isZero()).isEmpty()
+                && options.races()
+                        .budget()
+                        .filter(budget -> !budget.time().isZero())
+                        .isEmpty()
                 && cells.stream().allMatch(cell -> CellTask.isRepeatable(cell, engine));
         this.known = isReusable ? options.known() : KnownResults.NONE;
 
         RunRecords records = new RunRecords(archive.folder(), manifest, engine, options);
-        List<String> facts =
-                new ArrayList<>(List.of(PlannedRecords.listOf(manifest.source(), cells).toString()));
+        List<String> facts = new ArrayList<>(
+                List.of(PlannedRecords.listOf(manifest.source(), cells).toString()));
         for (Cell cell : cells) {
             facts.add(records.recorderOf(cell.withAnyProgram()).planned().key());
             facts.add(RunOptions.digestOf(cell.expectations()));

@@ -93,8 +93,7 @@ record Misses(
             case LATENCY -> isOfLatency;
             // Wherever a value begins, some node is at least half the longest path away.
             case DISTANCE ->
-                isOfLatency
-                        && cost.transitMillis() >= figure.limit().bound() * (isMaximum ? 1 : 2);
+                isOfLatency && cost.transitMillis() >= figure.limit().bound() * (isMaximum ? 1 : 2);
         };
     }
 }

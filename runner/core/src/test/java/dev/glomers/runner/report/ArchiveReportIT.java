@@ -252,7 +252,9 @@ final class ArchiveReportIT {
     }
 
     private List<String> sections() throws IOException {
-        return List.of(page().split("<section class=\"experiment\"", -1)).stream().skip(1).toList();
+        return List.of(page().split("<section class=\"experiment\"", -1)).stream()
+                .skip(1)
+                .toList();
     }
 
     @Test
@@ -268,11 +270,13 @@ final class ArchiveReportIT {
 
         assertEquals(page(), updated);
         assertEquals(2, sections.size());
-        assertTrue(sections.get(0).contains("trial (once.py)") && sections.get(0).contains("invalid"), sections::toString);
+        assertTrue(
+                sections.get(0).contains("trial (once.py)") && sections.get(0).contains("invalid"), sections::toString);
         for (String ofExamples : List.of("Maelstrom", "are valid", "worse")) {
             assertFalse(sections.get(0).contains(ofExamples), ofExamples);
         }
-        assertTrue(sections.get(1).contains("trial (example nodes)") && sections.get(1).contains("on Maelstrom"));
+        assertTrue(sections.get(1).contains("trial (example nodes)")
+                && sections.get(1).contains("on Maelstrom"));
     }
 
     @Test
@@ -308,8 +312,7 @@ final class ArchiveReportIT {
     void aRunShowsItsNoteAsTextAndNoMarkdownIsLinked() throws IOException {
         Path manifest = run("trial", "?", 1, "a").resolve("run.json");
         Files.writeString(
-                manifest,
-                Files.readString(manifest).replaceFirst("\"git-commit\"", "\"note\": \"Keep <this>.\", $0"));
+                manifest, Files.readString(manifest).replaceFirst("\"git-commit\"", "\"note\": \"Keep <this>.\", $0"));
         Files.writeString(folder.resolve("comparison.md"), "");
 
         assertTrue(page().contains("<span class=\"note\">Keep &lt;this&gt;.</span>"), page());

@@ -145,7 +145,11 @@ final class CellPagesIT {
         Path second = SampleRuns.write(archive(), "trial", "?", List.of(SampleCells.cell("a")), 1);
         String name = "trial/" + first.getFileName();
         Path record = second.resolve("cells/a/cell.json");
-        Files.writeString(record, ((ObjectNode) Json.parse(Files.readString(record))).put("reusedFrom", name).toString());
+        Files.writeString(
+                record,
+                ((ObjectNode) Json.parse(Files.readString(record)))
+                        .put("reusedFrom", name)
+                        .toString());
 
         String page = page(reported(second), "a");
 

@@ -35,6 +35,7 @@ final class HostileTextIT {
     /** Outside the quoted values of our own attributes, where a name is only text. */
     private static final Pattern ATTRIBUTE_OF_A_NODE =
             Pattern.compile("<[a-z][^<>\"]*(?:\"[^\"]*\"[^<>\"]*)*\\son(?:error|load|mouseover|focus)\\s*=");
+
     private static final Pattern STEERING =
             Pattern.compile("[\\p{Cntrl}&&[^\n\t]]|[\u0080-\u009f\u202a-\u202e\u2066-\u2069]");
 

@@ -104,8 +104,9 @@ public final class CompareCommand extends ArchiveCommand {
             names = "--metric",
             paramLabel = "NAME",
             split = ",",
-            description = "Compare these metrics, as in `--metric msgs-per-op,stable-latency.p50`. Default:"
-                    + " those that the experiment reports, and throughput, outages, success rates, messages per op, latencies, and lost or duplicated values.")
+            description =
+                    "Compare these metrics, as in `--metric msgs-per-op,stable-latency.p50`. Default:"
+                            + " those that the experiment reports, and throughput, outages, success rates, messages per op, latencies, and lost or duplicated values.")
     private List<String> metrics = new ArrayList<>();
 
     @Option(
@@ -152,7 +153,8 @@ public final class CompareCommand extends ArchiveCommand {
             return ExitCode.MET;
         }
         Format wanted = format();
-        OptionalDouble limit = threshold == null ? OptionalDouble.empty() : OptionalDouble.of(Threshold.share(threshold));
+        OptionalDouble limit =
+                threshold == null ? OptionalDouble.empty() : OptionalDouble.of(Threshold.share(threshold));
         int mostRepeats = mostRepeats();
         ComparisonReport report = compare(metrics(), limit);
         if (addsSeeds) {
@@ -183,7 +185,8 @@ public final class CompareCommand extends ArchiveCommand {
 
     /** Returns the comparison once its runs have got the seeds that it needs. */
     private ComparisonReport untilDecided(ComparisonReport first, int limit) {
-        List<ArchivedRun> runs = Stream.concat(Stream.of(first.baseRun()), first.runs().stream().map(RunComparison::run))
+        List<ArchivedRun> runs = Stream.concat(
+                        Stream.of(first.baseRun()), first.runs().stream().map(RunComparison::run))
                 .map(run -> new ArchivedRun(run.directory()))
                 .toList();
         Supplier<ComparisonReport> report = () -> ComparisonReport.of(
@@ -217,8 +220,9 @@ public final class CompareCommand extends ArchiveCommand {
 
     /** Asks for the run's tests again, with more repeats of these configurations. False if it has not got them. */
     private boolean addSeeds(Run run, List<CellGroup> groups, int repeats) {
-        int tests =
-                groups.stream().mapToInt(it -> repeats - UntilDecided.seedsOf(it)).sum();
+        int tests = groups.stream()
+                .mapToInt(it -> repeats - UntilDecided.seedsOf(it))
+                .sum();
         err().println(Terminal.printable("Adding %s to %s, for %s repeats in %s"
                 .formatted(
                         Plural.of(tests, "test"),

@@ -40,10 +40,17 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ListCommand extends ArchiveCommand {
     private static final TextTable<Hunt> HUNTS = new TextTable<>(
             text("hunt", hunt -> hunt.folder().toString()),
-            figure("tests", hunt -> hunt.outcome().map(it -> Long.toString(it.played())).orElse("")),
+            figure(
+                    "tests",
+                    hunt -> hunt.outcome().map(it -> Long.toString(it.played())).orElse("")),
             text("found", Hunt::found),
-            text("ran on", hunt -> Terminal.printable(HarnessKind.shown(hunt.run().harness()))),
-            text("version", hunt -> Terminal.printable(ProvenanceLines.version(hunt.run().provenance()))));
+            text(
+                    "ran on",
+                    hunt -> Terminal.printable(HarnessKind.shown(hunt.run().harness()))),
+            text(
+                    "version",
+                    hunt -> Terminal.printable(
+                            ProvenanceLines.version(hunt.run().provenance()))));
 
     @Mixin
     private FormatOption format = new FormatOption();
@@ -78,10 +85,11 @@ public final class ListCommand extends ArchiveCommand {
 
     /** Each experiment has a paragraph for each of its nodes. That with the newest run comes first. */
     private void print(List<ListedRun> runs, List<Hunt> hunts) {
-        List<List<ListedRun>> paragraphs = CellGroup.by(runs, run -> Archive.experimentOf(run.directory())).values().stream()
-                .flatMap(ofExperiment -> ListedRun.byNode(ofExperiment).stream())
-                .sorted(Comparator.comparing(ofNode -> runs.indexOf(ofNode.get(0))))
-                .toList();
+        List<List<ListedRun>> paragraphs =
+                CellGroup.by(runs, run -> Archive.experimentOf(run.directory())).values().stream()
+                        .flatMap(ofExperiment -> ListedRun.byNode(ofExperiment).stream())
+                        .sorted(Comparator.comparing(ofNode -> runs.indexOf(ofNode.get(0))))
+                        .toList();
         Terminal terminal = terminal();
         for (int index = 0; index < paragraphs.size(); index++) {
             new RunList(terminal, paragraphs.get(index)).print();

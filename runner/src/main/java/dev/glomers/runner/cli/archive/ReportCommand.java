@@ -38,8 +38,9 @@ public final class ReportCommand extends ArchiveCommand {
     @Parameters(
             index = "0",
             paramLabel = "RUN",
-            description = "RUN is the directory of the run or the hunt, such as `results/EXPERIMENT/RUN-ID`, or the"
-                    + " name of an experiment, which stands for its latest run or hunt. A label stands for its newest run.")
+            description =
+                    "RUN is the directory of the run or the hunt, such as `results/EXPERIMENT/RUN-ID`, or the"
+                            + " name of an experiment, which stands for its latest run or hunt. A label stands for its newest run.")
     private String name = "";
 
     @Option(
@@ -109,9 +110,11 @@ public final class ReportCommand extends ArchiveCommand {
         String given = RunSummary.read(directory).label();
         if (label != null && !given.isEmpty()) {
             archive.findRun(given)
-                    .filter(named -> !named.toAbsolutePath().normalize().equals(directory.toAbsolutePath().normalize()))
-                    .ifPresent(named -> err().println(
-                            Terminal.printable("Warning: in commands, \"" + given + "\" still stands for " + named + ".")));
+                    .filter(named -> !named.toAbsolutePath()
+                            .normalize()
+                            .equals(directory.toAbsolutePath().normalize()))
+                    .ifPresent(named -> err().println(Terminal.printable(
+                            "Warning: in commands, \"" + given + "\" still stands for " + named + ".")));
         }
     }
 }

@@ -77,7 +77,8 @@ public final class ShowCommand extends ArchiveCommand {
 
     private void printFindings(Answer answer) {
         String prefix = answer.name().isEmpty() ? "" : answer.name() + ": ";
-        answer.findings().forEach(finding -> terminal().println("  " + Terminal.printable(prefix + finding.sentence())));
+        answer.findings()
+                .forEach(finding -> terminal().println("  " + Terminal.printable(prefix + finding.sentence())));
     }
 
     private void showHistory(Path run) {

@@ -71,7 +71,10 @@ record BaseRevision(String name, List<NodeInGit> nodes) {
 
     private static boolean isOfWorkingTree(Cell test) {
         return test.node() instanceof NodeSpec.Command
-                && test.setup().flatMap(NodeSetup::build).flatMap(NodeSetup.NodeBuild::revision).isEmpty();
+                && test.setup()
+                        .flatMap(NodeSetup::build)
+                        .flatMap(NodeSetup.NodeBuild::revision)
+                        .isEmpty();
     }
 
     private static Optional<BaseRevision> withoutCommits(String wanted, String found, String fix) {
@@ -114,7 +117,12 @@ record BaseRevision(String name, List<NodeInGit> nodes) {
 
     /** Git need not be asked again for each configuration of a node. */
     private Stream<NodeInGit> distinctNodes() {
-        return CellGroup.by(nodes, node -> List.of(node.folder(), node.command().executable(), node.command().mainFile()))
+        return CellGroup.by(
+                        nodes,
+                        node -> List.of(
+                                node.folder(),
+                                node.command().executable(),
+                                node.command().mainFile()))
                 .values()
                 .stream()
                 .map(alike -> alike.get(0));
@@ -153,7 +161,8 @@ record BaseRevision(String name, List<NodeInGit> nodes) {
 
     /** The same revision for the tests that an engine has kept of these, and perhaps adapted. */
     BaseRevision only(List<Cell> kept) {
-        Map<String, NodeInGit> byId = nodes.stream().collect(Collectors.toMap(node -> node.cell().id(), node -> node));
+        Map<String, NodeInGit> byId =
+                nodes.stream().collect(Collectors.toMap(node -> node.cell().id(), node -> node));
         List<NodeInGit> some = new ArrayList<>();
         for (Cell test : kept) {
             NodeInGit node = Objects.requireNonNull(byId.get(test.id()));

@@ -29,7 +29,11 @@ final class BaseRun implements UntilDecided.Growing, AutoCloseable {
         this.archive = archive;
         this.view = view;
         this.known = new KnownRuns(
-                archive, planned.cells(), planned.manifest(archive), planned.chosen().engine(), this.options);
+                archive,
+                planned.cells(),
+                planned.manifest(archive),
+                planned.chosen().engine(),
+                this.options);
     }
 
     /** Finds or makes the results of the planned tests. Returns false if that was cut short. */

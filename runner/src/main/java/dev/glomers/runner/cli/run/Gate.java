@@ -68,8 +68,12 @@ final class Gate {
             try (base) {
                 if (!base.begin()) {
                     base.finish();
-                    view.terminal().text("The tests of the base have not ended, so nothing was compared. See " + base.run().directory());
-                    return ExitCode.of(base.run()) == ExitCode.ENGINE_FAILED ? ExitCode.ENGINE_FAILED : ExitCode.NOT_JUDGED;
+                    view.terminal()
+                            .text("The tests of the base have not ended, so nothing was compared. See "
+                                    + base.run().directory());
+                    return ExitCode.of(base.run()) == ExitCode.ENGINE_FAILED
+                            ? ExitCode.ENGINE_FAILED
+                            : ExitCode.NOT_JUDGED;
                 }
                 try (OpenRun changed = start(head, head.withRaceTests(options))) {
                     changed.begin(head.cells());

@@ -42,9 +42,10 @@ final class GateComment {
     private static String table(List<Difference> differences) {
         StringBuilder table = new StringBuilder("| | what | where | base | now | ratio |\n|---|---|---|--:|--:|--:|\n");
         for (Difference row : differences.subList(0, Math.min(MAX_ROWS, differences.size()))) {
-            table.append(Stream.of(row.judgement().marked(), row.what(), row.where(), row.before(), row.after(), row.ratio())
-                    .map(Markdown::escape)
-                    .collect(Collectors.joining(" | ", "| ", " |\n")));
+            table.append(
+                    Stream.of(row.judgement().marked(), row.what(), row.where(), row.before(), row.after(), row.ratio())
+                            .map(Markdown::escape)
+                            .collect(Collectors.joining(" | ", "| ", " |\n")));
         }
         int hidden = differences.size() - MAX_ROWS;
         return table + (hidden > 0 ? "\nThe table leaves out " + Plural.of(hidden, "difference") + ".\n" : "");

@@ -43,7 +43,8 @@ record OpenQuestion(List<String> growing) {
             return Optional.empty();
         }
         if (run.manifest().shard() != null) {
-            return Optional.of("A shard adds no seeds. To add them, resume the merged run, or give all shards --repeats.");
+            return Optional.of(
+                    "A shard adds no seeds. To add them, resume the merged run, or give all shards --repeats.");
         }
         int open = undecidedIn(run).size();
         String rest = open == 0 ? "" : " " + open + (open == 1 ? " is" : " are") + " still undecided.";

@@ -65,7 +65,12 @@ record ResolvedTests(
      * @param built the paths of {@code --node} whose projects were built before their tests were chosen
      * @param growing the cases that get more seeds until their comparison is decided
      */
-    record Origin(boolean hasOwnNodes, String script, List<Path> built, Optional<FaultFlags.Played> faults, List<String> growing) {
+    record Origin(
+            boolean hasOwnNodes,
+            String script,
+            List<Path> built,
+            Optional<FaultFlags.Played> faults,
+            List<String> growing) {
         static final Origin EXPERIMENT = new Origin(false, "", List.of(), Optional.empty(), List.of());
 
         /** @param written the experiment before its nodes were replaced */

@@ -166,7 +166,8 @@ public final class RunCommand extends ArchiveCommand {
         choice.range()
                 .ifPresent(range -> refuse(
                         FLAGS_OF_ONE_RUN,
-                        "the range " + range + ", which makes several runs\n    remove this flag, or name a single revision"));
+                        "the range " + range
+                                + ", which makes several runs\n    remove this flag, or name a single revision"));
         if (gate.isGiven()) {
             refuse(FLAGS_WITHOUT_GATE, GateOption.AGAINST + " beside it\n    remove one of them");
             if (System.getenv(BuildSteps.VARIABLE) != null) {
@@ -195,21 +196,26 @@ public final class RunCommand extends ArchiveCommand {
         plan.nodes().fates().requireTestsForBroken();
         RunView view = RunView.of(this, terminal(), outputs());
         List<String> argv = GateOption.removedFrom(ProcessArguments.get());
-        BaseRevision base =
-                BaseRevision.of(gate.revision(), plan.tests().cells(), node.build()).orElse(null);
+        BaseRevision base = BaseRevision.of(gate.revision(), plan.tests().cells(), node.build())
+                .orElse(null);
         if (base == null) {
             terminal().text("No commit has your node yet, so its tests run without a comparison.");
             return runTests(chooseTests(plan.options(), false), argv, view);
         }
         if (base.isUnchanged() && !isDryRun && !fresh.isGiven()) {
-            return new Gate(base, gate.threshold(), archive.open(), view).passUnchanged(plan.tests().name());
+            return new Gate(base, gate.threshold(), archive.open(), view)
+                    .passUnchanged(plan.tests().name());
         }
         if (isDryRun) {
             terminal().text("These tests run with your working tree, and with " + base.describe() + ".");
         }
         RunPlan head = plan.with(base.testsInWorkingTree());
-        return withEngine(head, argv, view, planned -> new Gate(base.only(planned.cells()), gate.threshold(), archive.open(), view)
-                .judge(planned, head.options()));
+        return withEngine(
+                head,
+                argv,
+                view,
+                planned -> new Gate(base.only(planned.cells()), gate.threshold(), archive.open(), view)
+                        .judge(planned, head.options()));
     }
 
     /** Reads the experiment, and applies the flags to it. To find the programs of a directory, this builds them. */
@@ -251,8 +257,9 @@ public final class RunCommand extends ArchiveCommand {
                 return withoutTests(plan, "Nothing to run" + part.note() + ": there are fewer tests than shards.");
             }
             flags.check(part.cells(), chosen.engine());
-            ResolvedTests.Origin origin =
-                    ResolvedTests.Origin.of(node, plan.written(), supported.cells(), faults.played()).withGrowing(plan.growing());
+            ResolvedTests.Origin origin = ResolvedTests.Origin.of(
+                            node, plan.written(), supported.cells(), faults.played())
+                    .withGrowing(plan.growing());
             NewRun planned = new NewRun(supported.only(part.cells()), part.shard(), chosen, seed, label, argv, origin);
             announce(plan, planned, view);
             return isDryRun ? ExitCode.MET : work.apply(planned);

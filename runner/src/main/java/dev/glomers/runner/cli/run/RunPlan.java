@@ -15,7 +15,13 @@ import java.util.List;
  * @param tests has the chosen tests of all shards
  * @param growing the cases that get more seeds until their comparison is decided
  */
-record RunPlan(Experiment written, Experiment tests, List<String> growing, ChosenNodes nodes, OverrideFlags overrides, RunOptions options) {
+record RunPlan(
+        Experiment written,
+        Experiment tests,
+        List<String> growing,
+        ChosenNodes nodes,
+        OverrideFlags overrides,
+        RunOptions options) {
     /** @param build the script of {@code --build}; may be empty */
     RunPlan at(String revision, String build) {
         return with(TestChoice.at(revision, tests, build).cells());

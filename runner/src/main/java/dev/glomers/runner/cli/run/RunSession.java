@@ -82,12 +82,14 @@ final class RunSession implements AutoCloseable {
 
     /** These cells, and the seeds that an archived run has added to them on its own. */
     private List<Cell> withAddedSeeds(Path run, List<Cell> cells) {
-        if (!planned.addsSeeds() || !ResolvedTests.growingCasesOf(run).equals(planned.origin().growing())) {
+        if (!planned.addsSeeds()
+                || !ResolvedTests.growingCasesOf(run).equals(planned.origin().growing())) {
             return cells;
         }
         List<Cell> all = cells;
         var configurations = CellGroup.by(
-                Archive.manifest(run).plan(), test -> CellGroup.idWithoutRepetition(test.readableId(), test.parameters()));
+                Archive.manifest(run).plan(),
+                test -> CellGroup.idWithoutRepetition(test.readableId(), test.parameters()));
         for (var alike : CellGroup.by(configurations.values(), List::size).entrySet()) {
             Set<String> ids =
                     alike.getValue().stream().map(tests -> tests.get(0).id()).collect(Collectors.toSet());
@@ -149,10 +151,11 @@ final class RunSession implements AutoCloseable {
         List<RunManifest.PlannedCell> plan = manifestFor(run).plan();
         RunWriter writer = RunWriter.extend(run, plan, new RunManifest.Resumption(manifest.start(), manifest.argv()));
         ResolvedTests.of(whole, options, view.outputs()).writeIn(writer);
-        long finished = writer.manifest().plannedIds().stream().filter(writer::isWritten).count();
+        long finished = writer.manifest().plannedIds().stream()
+                .filter(writer::isWritten)
+                .count();
         view.terminal()
-                .text("Resuming %s: %s of %s tests are finished"
-                        .formatted(writer.directory(), finished, plan.size()));
+                .text("Resuming %s: %s of %s tests are finished".formatted(writer.directory(), finished, plan.size()));
         return writer;
     }
 
@@ -165,7 +168,8 @@ final class RunSession implements AutoCloseable {
         OpenQuestion question = new OpenQuestion(planned.origin().growing());
         return ShutdownGuard.during(run::stop, () -> {
             try (run) {
-                run.begin(withAddedSeeds(writer.directory(), Objects.requireNonNullElseGet(built, planned::cellsToBuild)));
+                run.begin(withAddedSeeds(
+                        writer.directory(), Objects.requireNonNullElseGet(built, planned::cellsToBuild)));
                 if (planned.addsSeeds()) {
                     UntilDecided.repeat(List.of(run), () -> question.undecidedIn(run.run()), ChangeRule.MOST_REPEATS);
                 }

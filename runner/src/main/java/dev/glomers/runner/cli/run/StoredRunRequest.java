@@ -76,8 +76,7 @@ public record StoredRunRequest(Path run, int repeats, Predicate<Cell> growing) {
         }
         ResolvedTests resolved = stored.resolved();
         // Whoever asks for a number of repeats wants no others.
-        ResolvedTests.Origin origin =
-                repeats > 1 ? resolved.origin().withGrowing(List.of()) : resolved.origin();
+        ResolvedTests.Origin origin = repeats > 1 ? resolved.origin().withGrowing(List.of()) : resolved.origin();
         Experiment all =
                 stored.experiment().only(origin.withRepeats(stored.experiment().cells(), growing, repeats));
         try (EngineChoice.Chosen chosen = EngineChoice.of(resolved.engine(), command.spec())
@@ -86,8 +85,8 @@ public record StoredRunRequest(Path run, int repeats, Predicate<Cell> growing) {
             Experiment own = all.only(all.cells().stream()
                     .filter(cell -> manifest.shard() == null || ofShard.contains(cell.id()))
                     .toList());
-            NewRun planned = new NewRun(
-                    own, manifest.shard(), chosen, manifest.seed(), "", ProcessArguments.get(), origin);
+            NewRun planned =
+                    new NewRun(own, manifest.shard(), chosen, manifest.seed(), "", ProcessArguments.get(), origin);
             view.terminal().text(planned.part().describe(chosen));
             try (RunSession session =
                     new RunSession(planned, resolved.options().addedTo(options).reusing(known), archive, view)) {

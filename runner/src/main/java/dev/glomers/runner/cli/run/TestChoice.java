@@ -90,7 +90,8 @@ final class TestChoice {
     }
 
     /** The selected tests with their repeats and options, before they get a revision. */
-    Experiment of(Experiment all, CellSelection selection, OverrideFlags overrides, ArchiveOption archive, boolean isGate) {
+    Experiment of(
+            Experiment all, CellSelection selection, OverrideFlags overrides, ArchiveOption archive, boolean isGate) {
         List<Cell> selected = selection.of(all);
         FurtherRepeats further = new FurtherRepeats(all.cells());
         if (repeats != null) {
@@ -98,8 +99,8 @@ final class TestChoice {
         } else {
             List<Cell> growing = ofCases(openCases(all.only(selected), selection, isGate), selected);
             // A test may have failed with any of the seeds that an earlier run has added.
-            selected = further.fill(
-                    selected, growing, onlyFailed ? ChangeRule.MOST_REPEATS : ChangeRule.FEWEST_REPEATS);
+            selected =
+                    further.fill(selected, growing, onlyFailed ? ChangeRule.MOST_REPEATS : ChangeRule.FEWEST_REPEATS);
         }
         Experiment changed = overrides.applyTo(all.only(selected));
         return onlyFailed ? changed.only(failed(changed, selected, archive)) : changed;
@@ -119,7 +120,13 @@ final class TestChoice {
                 .filter(cell -> isGate || !cell.report().equals(ReportChoice.NONE))
                 .toList();
         boolean hasRivals = isGate
-                || CellGroup.by(compared, cell -> List.of(cell.name(), cell.withoutRepetition().parameters())).size() > 1;
+                || CellGroup.by(
+                                        compared,
+                                        cell -> List.of(
+                                                cell.name(),
+                                                cell.withoutRepetition().parameters()))
+                                .size()
+                        > 1;
         return hasRivals ? compared.stream().map(Cell::name).distinct().toList() : List.of();
     }
 

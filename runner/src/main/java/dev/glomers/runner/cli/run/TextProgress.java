@@ -99,7 +99,8 @@ final class TextProgress implements ProgressOption.Progress {
             detail("%s: valid so far, in %s. Searching for races can still fail it."
                     .formatted(search.shown(), Timing.show(search.durationS())));
         } else if (event instanceof RunEvent.RepeatsAdded added) {
-            round = added.repeats() + " seeds for " + Plural.of(added.configurations(), "undecided configuration") + ": ";
+            round = added.repeats() + " seeds for " + Plural.of(added.configurations(), "undecided configuration")
+                    + ": ";
         } else if (event instanceof CellEnded test) {
             ended(test);
         }

@@ -166,7 +166,8 @@ public final class TuneCommand extends SearchCommand {
                 all.stream().filter(other -> other.name().equals(cell.name())).toList();
         List<String> values = new ArrayList<>();
         fixed(cell).forEach((name, value) -> {
-            if (ofCase.stream().anyMatch(other -> !value.equals(other.parameters().get(name)))) {
+            if (ofCase.stream()
+                    .anyMatch(other -> !value.equals(other.parameters().get(name)))) {
                 values.add(name + "=" + value);
             }
         });

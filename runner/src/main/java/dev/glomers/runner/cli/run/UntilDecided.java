@@ -51,7 +51,8 @@ public final class UntilDecided {
                 hasGrown |= !lacking.isEmpty();
             }
             if (!hasGrown) {
-                throw new IllegalStateException("no run has the undecided configuration " + open.get(0).id());
+                throw new IllegalStateException(
+                        "no run has the undecided configuration " + open.get(0).id());
             }
         }
     }

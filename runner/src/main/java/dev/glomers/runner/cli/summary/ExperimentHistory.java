@@ -30,7 +30,8 @@ public record ExperimentHistory(Archive archive, String experiment, List<ListedR
     /** Only the runs with the node of this one. */
     public ExperimentHistory withNodeOf(Path run) {
         return ListedRun.byNode(runs).stream()
-                .filter(some -> some.stream().anyMatch(it -> it.directory().endsWith(String.valueOf(run.getFileName()))))
+                .filter(some ->
+                        some.stream().anyMatch(it -> it.directory().endsWith(String.valueOf(run.getFileName()))))
                 .findFirst()
                 .map(some -> new ExperimentHistory(archive, experiment, some))
                 .orElse(this);
@@ -42,7 +43,8 @@ public record ExperimentHistory(Archive archive, String experiment, List<ListedR
      * @param metrics empty for those of the experiment's report
      */
     public void print(Terminal terminal, List<Metric> metrics) {
-        List<History> histories = runs.isEmpty() ? List.of() : History.of(ListedRun.byNode(runs).get(0));
+        List<History> histories =
+                runs.isEmpty() ? List.of() : History.of(ListedRun.byNode(runs).get(0));
         if (histories.isEmpty()) {
             throw new UserError("--by run: found no two runs of " + experiment
                     + " with the same node, engine and clock. Run the experiment again.");

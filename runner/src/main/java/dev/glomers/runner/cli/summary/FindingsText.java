@@ -78,7 +78,8 @@ record FindingsText(Terminal terminal, List<Answer> answers, List<CellRecord> ot
         int shown = 0;
         for (Answer answer : answers) {
             List<Part> own = parts(answer, isWhole);
-            if (shown > 0 && height(parts) + own.get(0).lines.size() + rest(shown + 1).size() > room) {
+            if (shown > 0
+                    && height(parts) + own.get(0).lines.size() + rest(shown + 1).size() > room) {
                 break;
             }
             own.get(0).isShown = true;
@@ -96,7 +97,10 @@ record FindingsText(Terminal terminal, List<Answer> answers, List<CellRecord> ot
     }
 
     private static int height(List<Part> parts) {
-        return parts.stream().filter(part -> part.isShown).mapToInt(part -> part.lines.size()).sum();
+        return parts.stream()
+                .filter(part -> part.isShown)
+                .mapToInt(part -> part.lines.size())
+                .sum();
     }
 
     /** In the order of the screen. The lead is the first. */
@@ -114,9 +118,12 @@ record FindingsText(Terminal terminal, List<Answer> answers, List<CellRecord> ot
         });
         for (Finding finding : answer.findings()) {
             boolean isLead = parts.isEmpty();
-            List<String> claim = bold((answer.prefix() + finding.sentence() + " " + String.join(" ", finding.caveats())).strip());
+            List<String> claim =
+                    bold((answer.prefix() + finding.sentence() + " " + String.join(" ", finding.caveats())).strip());
             Part sentence = isLead
-                    ? new Part(Rank.LEAD, Stream.concat(lead.stream(), claim.stream()).toList())
+                    ? new Part(
+                            Rank.LEAD,
+                            Stream.concat(lead.stream(), claim.stream()).toList())
                     : new Part(Rank.SENTENCE, claim);
             // The only answer of a run keeps all its metrics, however narrow the screen is.
             sentence.isShown = answers.size() == 1;
@@ -139,7 +146,10 @@ record FindingsText(Terminal terminal, List<Answer> answers, List<CellRecord> ot
                 new Part(isLead ? Rank.DETAILS_OF_LEAD : Rank.DETAILS, detail(finding.details())).onlyIf(follows),
                 new Part(Rank.EVIDENCE, detail(finding.evidence())).onlyIf(follows),
                 new Part(Rank.NOTES, detail(String.join(" ", finding.notes()))).onlyIf(() -> isWhole),
-                new Part(finding.dependsOnSetting() ? ofMap : Rank.OTHER_MAP, finding.map().map(this::table).orElse(List.of())).onlyIf(follows),
+                new Part(
+                                finding.dependsOnSetting() ? ofMap : Rank.OTHER_MAP,
+                                finding.map().map(this::table).orElse(List.of()))
+                        .onlyIf(follows),
                 table,
                 brief,
                 new Part(Rank.EMPTY_LINE, List.of("")).onlyIf(() -> table.isShown || brief.isShown));
@@ -169,8 +179,8 @@ record FindingsText(Terminal terminal, List<Answer> answers, List<CellRecord> ot
                 .filter(each -> !StatusMark.ofAll(each.getValue()).isAsExpected())
                 .map(Map.Entry::getKey)
                 .toList();
-        String text = "The report also has the results of " + Enumeration.some(List.copyOf(cases.keySet()), MAX_NAMED) + "."
-                + (failed.isEmpty() ? "" : " Not all tests pass in " + Enumeration.some(failed, MAX_NAMED) + ".");
+        String text = "The report also has the results of " + Enumeration.some(List.copyOf(cases.keySet()), MAX_NAMED)
+                + "." + (failed.isEmpty() ? "" : " Not all tests pass in " + Enumeration.some(failed, MAX_NAMED) + ".");
         return terminal.linesOf(screen -> screen.text(Terminal.printable(text)));
     }
 }

@@ -34,7 +34,10 @@ public record RunList(Terminal terminal, List<ListedRun> runs) {
             text("run", run -> run.directory().toString()),
             figure("met", run -> met(run.table())),
             text("ran on", run -> Terminal.printable(engine(run.summary()))),
-            text("version", run -> Terminal.printable(ProvenanceLines.version(run.summary().provenance()))),
+            text(
+                    "version",
+                    run -> Terminal.printable(
+                            ProvenanceLines.version(run.summary().provenance()))),
             text("", run -> Terminal.printable(remark(run))));
 
     public void print() {
@@ -43,8 +46,9 @@ public record RunList(Terminal terminal, List<ListedRun> runs) {
         terminal.text(verdict.mark().sign() + " " + verdict.verdict());
         Highlight.of(runs)
                 .filter(highlight -> highlight.finding().isPresent())
-                .ifPresent(highlight -> terminal.text(highlight.finding().orElseThrow().sentence() + " ("
-                        + highlight.run().summary().runId() + ")"));
+                .ifPresent(highlight ->
+                        terminal.text(highlight.finding().orElseThrow().sentence() + " ("
+                                + highlight.run().summary().runId() + ")"));
         Map<Path, List<String>> changes = changes();
         List<String> lines = TABLE.lines(runs);
         terminal.println(lines.get(0));

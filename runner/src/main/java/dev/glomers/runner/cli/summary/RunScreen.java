@@ -75,7 +75,8 @@ public record RunScreen(Terminal terminal, Run run) {
         int spare = room - answer.size();
 
         boolean isAnswerLast = isAnswerLast() || !answers.isEmpty();
-        List<CellRecord> failed = unexplained.stream().filter(RunScreen::hasProblem).toList();
+        List<CellRecord> failed =
+                unexplained.stream().filter(RunScreen::hasProblem).toList();
         if (isAnswerLast && !failed.isEmpty()) {
             terminal.println();
             printFailures(failed, diagnosis);
@@ -461,8 +462,10 @@ public record RunScreen(Terminal terminal, Run run) {
                     TestHints.forThisShell("glomers run --resume " + ShellWords.quoted(run.directory())));
         }
         printPlainMaelstrom();
-        List<CellRecord> cells = run.cells().stream().anyMatch(RunScreen::hasProblem) ? unexplained(comparisons()) : run.cells();
-        NextStep.afterRun(run, cells).ifPresent(step -> terminal.pasteable("Next: ", TestHints.forThisShell(step.command())));
+        List<CellRecord> cells =
+                run.cells().stream().anyMatch(RunScreen::hasProblem) ? unexplained(comparisons()) : run.cells();
+        NextStep.afterRun(run, cells)
+                .ifPresent(step -> terminal.pasteable("Next: ", TestHints.forThisShell(step.command())));
     }
 
     /** One command is enough, for the first test whose result may be another one there. */

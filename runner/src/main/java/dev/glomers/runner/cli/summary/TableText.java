@@ -109,7 +109,8 @@ record TableText(Terminal terminal, AnswerTable table) {
     private Block column(int index, int barWidth) {
         List<AnswerTable.Entry> entries =
                 table.rows().stream().map(row -> row.entries().get(index)).toList();
-        boolean hasFigures = table.rows().stream().flatMap(row -> row.entries().stream()).anyMatch(it -> !Double.isNaN(it.mean()));
+        boolean hasFigures =
+                table.rows().stream().flatMap(row -> row.entries().stream()).anyMatch(it -> !Double.isNaN(it.mean()));
         Block values = Block.of(entries.stream().map(AnswerTable.Entry::text).toList(), hasFigures);
         double largest = table.largest();
         Block bars = Block.of(

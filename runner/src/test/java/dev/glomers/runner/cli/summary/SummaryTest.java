@@ -130,8 +130,8 @@ final class SummaryTest {
         List<String> lastScreen = lines.subList(Math.max(0, lines.size() - 22), lines.size());
         assertTrue(
                 lastScreen.stream()
-                        .anyMatch(line -> line.startsWith(
-                                isSweep ? "As batch goes from 1 to 40" : "c1 has the fewest")),
+                        .anyMatch(
+                                line -> line.startsWith(isSweep ? "As batch goes from 1 to 40" : "c1 has the fewest")),
                 lines::toString);
         assertTrue(lines.contains("  warning in 39 tests, such as: Node n1 was late."), lines::toString);
         assertTrue(lines.stream().anyMatch(line -> line.endsWith("40: warning: No kill hit a node.")), lines::toString);

@@ -33,7 +33,12 @@ public record Costs(Scene scene, List<Message> messages) {
      * @param judged the results of the test
      * @param topology the one that the test suggested to the nodes of a broadcast
      */
-    public static List<Cost> of(Scene scene, MessageJournal journal, @Nullable Object judged, Topology topology, Optional<Propagation> propagation) {
+    public static List<Cost> of(
+            Scene scene,
+            MessageJournal journal,
+            @Nullable Object judged,
+            Topology topology,
+            Optional<Propagation> propagation) {
         Costs costs = new Costs(
                 scene,
                 journal.messages().stream()
@@ -51,12 +56,14 @@ public record Costs(Scene scene, List<Message> messages) {
         all.add(new Cost(Cost.Subject.ANY, costs.commonest(type)));
         boolean hasStaleValues = Edn.at(judged, "workload", "worst-stale", 0) != null;
         // Segments of TCP and UDP don't show which values they contain.
-        if (hasStaleValues && costs.messages.stream().noneMatch(message -> message.packet().isSegment())) {
+        if (hasStaleValues
+                && costs.messages.stream().noneMatch(message -> message.packet().isSegment())) {
             costs.repetitions(type, journal.isComplete())
                     .ifPresent(text -> all.add(new Cost(Cost.Subject.MESSAGES, text)));
         }
         overlay.flatMap(Overlay::redundancy).ifPresent(all::add);
-        propagation.flatMap(times -> way(times, overlay))
+        propagation
+                .flatMap(times -> way(times, overlay))
                 .ifPresent(text -> all.add(new Cost(Cost.Subject.LATENCY, text)));
         return all;
     }
@@ -119,7 +126,8 @@ public record Costs(Scene scene, List<Message> messages) {
                 "Value %s took longest, %s until %s had it: it waited %s in %s, and was %s on its way, in %s."
                         .formatted(
                                 propagation.slowest(),
-                                Seconds.shown(last.receivedNanos() - route.get(0).sentNanos()),
+                                Seconds.shown(
+                                        last.receivedNanos() - route.get(0).sentNanos()),
                                 last.dest(),
                                 Seconds.shown(longest.getValue()),
                                 longest.getKey(),

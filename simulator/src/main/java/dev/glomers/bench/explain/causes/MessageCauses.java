@@ -113,7 +113,11 @@ public final class MessageCauses {
             case "broadcast", "g-set" -> ofSet().find();
             case "kafka" -> ofLog().map(Diagnosis::of);
             case "txn-rw-register", "txn-list-append" ->
-                new TxnCauses(traffic, anomalies).find().or(this::inService).or(this::ofMissedWrite).map(Diagnosis::of);
+                new TxnCauses(traffic, anomalies)
+                        .find()
+                        .or(this::inService)
+                        .or(this::ofMissedWrite)
+                        .map(Diagnosis::of);
             default -> inService().map(Diagnosis::of).or(() -> ofSet().abandoned());
         };
     }

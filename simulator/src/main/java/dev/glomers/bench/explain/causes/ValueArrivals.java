@@ -50,7 +50,8 @@ final class ValueArrivals {
         for (Operation operation : scene.clientOperations()) {
             Op op = operation.invocation();
             if (operation.type() == OpType.OK && op.f().equals(add) && op.value() instanceof Long value) {
-                Optional<Hop> request = scene.node(op.process()).flatMap(node -> requests.arrival(node, value.intValue()));
+                Optional<Hop> request =
+                        scene.node(op.process()).flatMap(node -> requests.arrival(node, value.intValue()));
                 if (request.isPresent()) {
                     additions.put(value.intValue(), request.get());
                     originNanos = Math.min(originNanos, request.get().sentNanos() - op.timeNanos());
@@ -99,14 +100,16 @@ final class ValueArrivals {
         journeys.sort(Comparator.comparingLong(Journey::nanos));
         Journey slowest = journeys.get(journeys.size() - 1);
         return route(slowest.value, slowest.lastNode)
-                .map(route -> new Propagation(journeys.stream().map(Journey::nanos).toList(), slowest.value, route));
+                .map(route ->
+                        new Propagation(journeys.stream().map(Journey::nanos).toList(), slowest.value, route));
     }
 
     /** No message shows what a node still has after a restart, or when it has joined. */
     private boolean mayHaveForgotten() {
         return scene.faultIntervals().stream()
                 .flatMap(interval -> Fault.of(interval.fault().name()).stream())
-                .anyMatch(fault -> fault.needsRestart() || fault.has(FaultTrait.RESTARTS_NODES) || fault == Fault.MEMBERSHIP);
+                .anyMatch(fault ->
+                        fault.needsRestart() || fault.has(FaultTrait.RESTARTS_NODES) || fault == Fault.MEMBERSHIP);
     }
 
     /** Empty if a node never got the value, or if a node has returned it or passed it on before it got it in a trusted field. */
@@ -114,7 +117,8 @@ final class ValueArrivals {
         List<Hop> arrivals = new ArrayList<>();
         for (String node : scene.nodes()) {
             Optional<Hop> first = firstArrival(node, value).filter(hop -> isFromKnower(hop, value));
-            long returnedNanos = responses.arrival(node, value).map(Hop::receivedNanos).orElse(Long.MAX_VALUE);
+            long returnedNanos =
+                    responses.arrival(node, value).map(Hop::receivedNanos).orElse(Long.MAX_VALUE);
             if (first.isEmpty() || first.get().receivedNanos() > returnedNanos) {
                 return Optional.empty();
             }
@@ -134,7 +138,9 @@ final class ValueArrivals {
         Optional<Hop> first = Optional.empty();
         for (ValueField field : trusted) {
             Optional<Hop> hop = field.arrival(receiver, value);
-            if (hop.isPresent() && (first.isEmpty() || hop.get().receivedNanos() < first.get().receivedNanos())) {
+            if (hop.isPresent()
+                    && (first.isEmpty()
+                            || hop.get().receivedNanos() < first.get().receivedNanos())) {
                 first = hop;
             }
         }

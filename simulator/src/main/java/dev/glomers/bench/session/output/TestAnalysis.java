@@ -148,7 +148,8 @@ final class TestAnalysis {
         List<Explanation> found = new ArrayList<>(race(result));
         // The messages of a muted node are missing for that reason alone.
         if (found.isEmpty() && isTraceable && result.evidence().muted().isEmpty()) {
-            Optional<Diagnosis> diagnosis = diagnose(scene, pictured, result.evidence().areServers());
+            Optional<Diagnosis> diagnosis =
+                    diagnose(scene, pictured, result.evidence().areServers());
             if (diagnosis.isPresent()) {
                 found.add(new Explanation(Kind.TRACE, diagnosis.get().text()));
                 blames = diagnosis.get().leading(blames);

@@ -74,7 +74,8 @@ class ValueFollowerTest {
 
     private Optional<Propagation> propagation(int nodeCount) {
         events.values().forEach(together -> together.forEach(Runnable::run));
-        List<String> nodes = IntStream.range(0, nodeCount).mapToObj(i -> "n" + i).toList();
+        List<String> nodes =
+                IntStream.range(0, nodeCount).mapToObj(i -> "n" + i).toList();
         return follower.propagation(new Scene("broadcast", "", nodes, nodeCount, Fault.kinds(), history.history()));
     }
 

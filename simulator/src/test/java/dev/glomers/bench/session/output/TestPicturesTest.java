@@ -86,7 +86,8 @@ class TestPicturesTest {
         Files.createDirectory(store.directory().resolve("spacetime.html"));
         List<String> warnings = new ArrayList<>();
         Scene scene = new Scene("echo", "", List.of("n0"), 1, List.of(), new History(List.of()));
-        new TestPictures(scene, new MessageJournal(() -> 0), store).drawSpacetime(List.of(), List.of(), Overflow.NONE, warnings::add);
+        new TestPictures(scene, new MessageJournal(() -> 0), store)
+                .drawSpacetime(List.of(), List.of(), Overflow.NONE, warnings::add);
         assertEquals(1, warnings.size());
         assertTrue(warnings.get(0).startsWith("spacetime.html could not be drawn: "), warnings::toString);
     }

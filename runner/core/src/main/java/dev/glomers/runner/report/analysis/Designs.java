@@ -74,7 +74,8 @@ final class Designs {
     private static List<?> nameOf(CellRecord cell) {
         Map<String, String> ofNode = new TreeMap<>(cell.parameters());
         ofNode.keySet()
-                .removeIf(name -> Axes.isOption(name) || Axes.TASKS.contains(name) || CellGroup.REPETITION.contains(name));
+                .removeIf(name ->
+                        Axes.isOption(name) || Axes.TASKS.contains(name) || CellGroup.REPETITION.contains(name));
         return List.of(cell.name(), ofNode);
     }
 }

@@ -116,8 +116,10 @@ public record Dimension(List<String> parameters, List<String> values, List<Strin
 
     public SettingWords.Place place(List<Integer> indexes) {
         return isOfPrograms() && !isNumeric
-                ? new SettingWords.Place("for", Enumeration.and(indexes.stream().map(labels::get).toList()))
-                : SettingWords.place(parameters.get(0), indexes.stream().map(values::get).toList());
+                ? new SettingWords.Place(
+                        "for", Enumeration.and(indexes.stream().map(labels::get).toList()))
+                : SettingWords.place(
+                        parameters.get(0), indexes.stream().map(values::get).toList());
     }
 
     /** A value without a preposition: {@code 5 nodes}, {@code slow}, {@code star}. */

@@ -33,7 +33,9 @@ public final class Amounts {
     /** Two figures that share their unit: {@code 77 against 147 ms}. */
     static String pair(Metric metric, double first, String between, double second) {
         boolean isShare = metric.unit() == Metric.Unit.FRACTION;
-        return (isShare ? of(metric, first) : Numbers.figure(metric, first, List.of(0.0))) + between + of(metric, second);
+        return (isShare ? of(metric, first) : Numbers.figure(metric, first, List.of(0.0)))
+                + between
+                + of(metric, second);
     }
 
     /** {@code fewest messages per operation}, {@code highest throughput}. */
@@ -114,6 +116,7 @@ public final class Amounts {
     }
 
     private static String signed(double value, int digits, String plus) {
-        return (value < 0 ? "−" : value > 0 ? plus : "") + UnitFormat.grouped(new BigDecimal(Math.abs(value), new MathContext(digits)));
+        return (value < 0 ? "−" : value > 0 ? plus : "")
+                + UnitFormat.grouped(new BigDecimal(Math.abs(value), new MathContext(digits)));
     }
 }

@@ -53,7 +53,8 @@ public record Answer(CaseSummary summary, List<String> failures, Optional<Choice
                 .map(it -> it.saying(
                         it.metric() == tuned.cost()
                                 ? Statement.plain(tuned.headline())
-                                : new PlainSentences(summary, it.contests(), it.metric()).range(summary.by().indexes())))
+                                : new PlainSentences(summary, it.contests(), it.metric())
+                                        .range(summary.by().indexes())))
                 .toList();
         return new Answer(summary, List.of(), Optional.empty(), findings);
     }
@@ -75,7 +76,8 @@ public record Answer(CaseSummary summary, List<String> failures, Optional<Choice
                 .flatMap(finding -> finding.statement().undecided().stream())
                 .flatMap(Gap::configurations);
         Stream<Alternative> all = Stream.concat(choice.stream().flatMap(it -> it.undecided().stream()), ofFindings);
-        return CellGroup.by(all.toList(), it -> it.cells().get(0).id()).values().stream().map(alike -> alike.get(0));
+        return CellGroup.by(all.toList(), it -> it.cells().get(0).id()).values().stream()
+                .map(alike -> alike.get(0));
     }
 
     /** The answer in one line: the choice, or else the first finding. */
@@ -88,8 +90,11 @@ public record Answer(CaseSummary summary, List<String> failures, Optional<Choice
         List<CellRecord.ExpectationResult> missed = Alternative.missedLimits(test);
         return choice.filter(Choice::exists).isPresent()
                 && !missed.isEmpty()
-                && missed.size() == test.expectations().stream().filter(it -> !it.met()).count()
-                && missed.stream().flatMap(it -> Bound.of(it).stream()).noneMatch(it -> it.metric().countsViolations())
+                && missed.size()
+                        == test.expectations().stream().filter(it -> !it.met()).count()
+                && missed.stream()
+                        .flatMap(it -> Bound.of(it).stream())
+                        .noneMatch(it -> it.metric().countsViolations())
                 && summary.cells().contains(test);
     }
 

@@ -66,7 +66,9 @@ public record AnswerTable(List<String> headings, List<String> subheadings, List<
 
         /** The mean with all its digits, for a CSV file; may be empty. */
         public String number() {
-            return Double.isNaN(mean) ? "" : BigDecimal.valueOf(mean).stripTrailingZeros().toPlainString();
+            return Double.isNaN(mean)
+                    ? ""
+                    : BigDecimal.valueOf(mean).stripTrailingZeros().toPlainString();
         }
 
         /** {@code 17.2}, {@code ▲ 1,630}, {@code ✗ 2/3}, {@code ✓}. */
@@ -81,20 +83,27 @@ public record AnswerTable(List<String> headings, List<String> subheadings, List<
 
     /** The same table for text, in which rows with one and the same entry are merged if they are two thirds of all. */
     public AnswerTable shortened() {
-        Function<Row, List<String>> texts = row -> row.entries().stream().map(it -> it.text() + it.remark()).distinct().toList();
+        Function<Row, List<String>> texts = row -> row.entries().stream()
+                .map(it -> it.text() + it.remark())
+                .distinct()
+                .toList();
         List<Row> alike = CellGroup.by(rows.subList(1, rows.size()), texts).entrySet().stream()
                 .filter(group -> group.getKey().size() == 1)
                 .map(Map.Entry::getValue)
                 .max(comparingInt(List::size))
                 .orElse(List.of());
-        if (alike.size() < MIN_MERGED_ROWS || 3 * alike.size() < 2 * rows.size() || alike.stream().anyMatch(row -> row.mark() != StatusMark.GOOD)) {
+        if (alike.size() < MIN_MERGED_ROWS
+                || 3 * alike.size() < 2 * rows.size()
+                || alike.stream().anyMatch(row -> row.mark() != StatusMark.GOOD)) {
             return this;
         }
-        Row merged = new Row("the other " + alike.size(), StatusMark.GOOD, alike.get(0).entries());
+        Row merged = new Row(
+                "the other " + alike.size(), StatusMark.GOOD, alike.get(0).entries());
         return new AnswerTable(
                 headings,
                 subheadings,
-                Stream.concat(rows.stream().filter(row -> !alike.contains(row)), Stream.of(merged)).toList(),
+                Stream.concat(rows.stream().filter(row -> !alike.contains(row)), Stream.of(merged))
+                        .toList(),
                 note);
     }
 

@@ -45,12 +45,15 @@ record Caveats(Finding finding) {
                 .max()
                 .orElse(0);
         if (finding.metric().isResponseTime() && unserved >= UNSERVED_SHARE) {
-            caveats.add("Up to " + Numbers.percent(unserved) + " of the requests were not served, and have no latency.");
+            caveats.add(
+                    "Up to " + Numbers.percent(unserved) + " of the requests were not served, and have no latency.");
         }
         if (!summary.confounders().isEmpty() && summary.by().isOfPrograms()) {
             caveats.add("The cases also differ in " + Enumeration.and(summary.confounders()) + ".");
         }
-        if (isBelowOneHop() && finding.statement().stated().stream().anyMatch(gap -> !gap.change().hasRatio())) {
+        if (isBelowOneHop()
+                && finding.statement().stated().stream()
+                        .anyMatch(gap -> !gap.change().hasRatio())) {
             caveats.add("0 ms means that no read came early enough to miss the value.");
         }
         double lowestLimit =
@@ -71,7 +74,8 @@ record Caveats(Finding finding) {
     List<String> others() {
         Metric metric = finding.metric();
         List<String> notes = new ArrayList<>();
-        IntSummaryStatistics repeats = configurations().mapToInt(it -> it.sample(metric).size()).summaryStatistics();
+        IntSummaryStatistics repeats =
+                configurations().mapToInt(it -> it.sample(metric).size()).summaryStatistics();
         if (repeats.getMax() > 1) {
             notes.add("The figures are means of %s%s repeats."
                     .formatted(repeats.getMin() < repeats.getMax() ? repeats.getMin() + " to " : "", repeats.getMax()));

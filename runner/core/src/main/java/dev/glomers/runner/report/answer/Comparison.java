@@ -58,14 +58,17 @@ record Comparison(CaseSummary summary, Metric metric, List<Integer> values, List
     }
 
     double mean(int value, List<Contest> within) {
-        return Sample.mean(within.stream().map(it -> it.at(value).sample(metric)).toList());
+        return Sample.mean(
+                within.stream().map(it -> it.at(value).sample(metric)).toList());
     }
 
     /** The values from the lowest mean in these settings to the highest. */
     List<Integer> ascending(List<Contest> within) {
         Map<Integer, Double> means = new TreeMap<>();
         values.forEach(value -> means.put(value, mean(value, within)));
-        return values.stream().sorted(comparingDouble(value -> means.getOrDefault(value, 0.0))).toList();
+        return values.stream()
+                .sorted(comparingDouble(value -> means.getOrDefault(value, 0.0)))
+                .toList();
     }
 
     /**

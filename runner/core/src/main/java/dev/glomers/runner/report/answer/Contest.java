@@ -62,7 +62,9 @@ public record Contest(Map<Dimension, Integer> setting, List<Alternative> alterna
     }
 
     List<Dimension> axesThatDiffer(Contest other) {
-        return setting.keySet().stream().filter(axis -> indexOn(axis) != other.indexOn(axis)).toList();
+        return setting.keySet().stream()
+                .filter(axis -> indexOn(axis) != other.indexOn(axis))
+                .toList();
     }
 
     /** {@code star, 5 nodes}; empty if there is no other axis. */
@@ -76,7 +78,9 @@ public record Contest(Map<Dimension, Integer> setting, List<Alternative> alterna
 
     /** {@code for star with 5 nodes and 10 ms of latency under slow}; empty if there is no other axis. */
     String where() {
-        return SettingWords.together(setting.keySet().stream().map(axis -> axis.place(List.of(indexOn(axis)))).toList());
+        return SettingWords.together(setting.keySet().stream()
+                .map(axis -> axis.place(List.of(indexOn(axis))))
+                .toList());
     }
 
     /** Names some of the settings, or else counts them. */
@@ -95,7 +99,8 @@ public record Contest(Map<Dimension, Integer> setting, List<Alternative> alterna
             return Optional.of(inAll(all.size()));
         }
         for (Dimension axis : some.get(0).setting.keySet()) {
-            List<Integer> values = some.stream().map(it -> it.indexOn(axis)).distinct().toList();
+            List<Integer> values =
+                    some.stream().map(it -> it.indexOn(axis)).distinct().toList();
             if (all.stream().filter(it -> values.contains(it.indexOn(axis))).count() == some.size()) {
                 return Optional.of(axis.where(values));
             }

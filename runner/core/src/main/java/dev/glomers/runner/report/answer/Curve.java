@@ -50,7 +50,9 @@ record Curve(Form form, double slope) {
 
     /** Whether other means follow the same form. */
     boolean hasFormOf(List<Double> xs, List<Double> ys) {
-        return fit(form, xs.stream().map(form::apply).toList(), ys).filter(it -> it.slope * slope > 0).isPresent();
+        return fit(form, xs.stream().map(form::apply).toList(), ys)
+                .filter(it -> it.slope * slope > 0)
+                .isPresent();
     }
 
     private static Optional<Curve> fit(Form form, List<Double> xs, List<Double> ys) {

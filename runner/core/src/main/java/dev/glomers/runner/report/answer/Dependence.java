@@ -32,15 +32,22 @@ record Dependence(Effect effect, List<Along> axes, boolean isRelative) {
         List<Dimension> others = comparison.summary().axesBeside(comparison.axis());
         List<Along> axes = new ArrayList<>();
         for (Dimension axis : others) {
-            List<Dimension> fixed = others.stream().filter(other -> !other.equals(axis)).toList();
-            List<List<Gap>> series = CellGroup.by(effect.bySetting(), gap -> gap.settings().get(0).label(fixed)).values().stream()
-                    .filter(gaps -> gaps.size() > 1)
-                    .toList();
+            List<Dimension> fixed =
+                    others.stream().filter(other -> !other.equals(axis)).toList();
+            List<List<Gap>> series =
+                    CellGroup.by(
+                                    effect.bySetting(),
+                                    gap -> gap.settings().get(0).label(fixed))
+                            .values()
+                            .stream()
+                            .filter(gaps -> gaps.size() > 1)
+                            .toList();
             if (!series.isEmpty()) {
                 axes.add(new Along(axis, series));
             }
         }
-        return new Dependence(effect, axes, effect.bySetting().stream().allMatch(gap -> Amounts.hasFactor(gap.change())));
+        return new Dependence(
+                effect, axes, effect.bySetting().stream().allMatch(gap -> Amounts.hasFactor(gap.change())));
     }
 
     /** The axes along which the effect differs much, and by more than chance if there are enough repeats to tell. */
@@ -112,7 +119,8 @@ record Dependence(Effect effect, List<Along> axes, boolean isRelative) {
             clauses.add(
                     trend.isEmpty()
                             ? "depends on " + Enumeration.and(nouns)
-                            : trend + " as " + Enumeration.and(nouns) + (nouns.size() > 1 ? " increase" : " increases"));
+                            : trend + " as " + Enumeration.and(nouns)
+                                    + (nouns.size() > 1 ? " increase" : " increases"));
         });
         return String.join(", and ", clauses);
     }
@@ -124,7 +132,9 @@ record Dependence(Effect effect, List<Along> axes, boolean isRelative) {
                     Gap first = series.get(0);
                     Gap last = series.get(series.size() - 1);
                     List<Gap> ends = ends(series);
-                    return ends.equals(List.of(last, first)) ? "grows" : ends.equals(List.of(first, last)) ? "shrinks" : "";
+                    return ends.equals(List.of(last, first))
+                            ? "grows"
+                            : ends.equals(List.of(first, last)) ? "shrinks" : "";
                 })
                 .distinct()
                 .toList();
@@ -157,7 +167,9 @@ record Dependence(Effect effect, List<Along> axes, boolean isRelative) {
                                 isRelative() ? "factor" : "difference",
                                 owner,
                                 predicate(),
-                                others.isEmpty() ? "" : ", but shows no clear dependence on " + String.join(" or ", others),
+                                others.isEmpty()
+                                        ? ""
+                                        : ", but shows no clear dependence on " + String.join(" or ", others),
                                 sizes.get(0),
                                 ends.get(0).scope(),
                                 figures.apply(ends.get(0)),

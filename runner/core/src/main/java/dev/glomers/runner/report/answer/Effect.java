@@ -35,7 +35,8 @@ record Effect(Gap overall, List<Gap> bySetting) {
         long shown = bySetting.stream().filter(Gap::isShown).count();
         boolean isInMost = 2 * agreeing > bySetting.size();
         // A clear change in one setting says more than a doubtful mean.
-        boolean hasSupport = overall.isShown() || overall.matters() && shown > 0 && bySetting.stream().noneMatch(Gap::isClear);
+        boolean hasSupport = overall.isShown()
+                || overall.matters() && shown > 0 && bySetting.stream().noneMatch(Gap::isClear);
         if (isInMost && hasSupport || shown == bySetting.size() || shown == 0 && overall.isShown()) {
             return Shape.GENERAL;
         }
@@ -90,7 +91,9 @@ record Effect(Gap overall, List<Gap> bySetting) {
                                 main.movement(),
                                 main.scope(),
                                 more == 0 ? "" : " and also " + main.verb() + " in " + Plural.of(more, "other setting"),
-                                calm.stream().allMatch(Gap::isNegligible) ? "stays about the same" : "shows no clear change",
+                                calm.stream().allMatch(Gap::isNegligible)
+                                        ? "stays about the same"
+                                        : "shows no clear change",
                                 whereCalm());
             }
             case NONE -> Flatness.same(bySetting);
@@ -104,12 +107,14 @@ record Effect(Gap overall, List<Gap> bySetting) {
     }
 
     String whereCalm() {
-        return Contest.whereRest(calm().stream().map(gap -> gap.settings().get(0)).toList(), overall.settings());
+        return Contest.whereRest(
+                calm().stream().map(gap -> gap.settings().get(0)).toList(), overall.settings());
     }
 
     /** @param condition {@code Under partition} */
     Statement statement(String condition) {
-        String sentence = "%s, the %s %s.".formatted(condition, overall.change().metric().quantity(), predicate());
+        String sentence =
+                "%s, the %s %s.".formatted(condition, overall.change().metric().quantity(), predicate());
         return Statement.of(sentence, stated()).needing(needed());
     }
 }

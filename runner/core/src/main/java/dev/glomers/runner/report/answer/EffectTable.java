@@ -53,7 +53,8 @@ public final class EffectTable {
         List<Metric> metrics = ReportedMetrics.withKey(List.of(run));
         for (Variant variant : Variant.of(run.cells())) {
             List<Effect> own = byLabel.computeIfAbsent(variant.label(), any -> new ArrayList<>());
-            Axes.ofConditions(variant.cells()).forEach(axis -> own.addAll(along(List.of(axis), variant.cells(), metrics)));
+            Axes.ofConditions(variant.cells())
+                    .forEach(axis -> own.addAll(along(List.of(axis), variant.cells(), metrics)));
         }
         CellGroup.by(run.cells(), CellRecord::name)
                 .forEach((name, ofCase) -> CellGroup.by(ofCase, cell -> values(cell, Axes.TASKS))
@@ -99,7 +100,8 @@ public final class EffectTable {
     /** Each effect covers the settings in which both of its values were measured. */
     private static List<Effect> effects(Dimension axis, List<Contest> contests, Metric metric, String where) {
         List<Integer> measured = IntStream.range(0, axis.size())
-                .filter(value -> contests.stream().anyMatch(contest -> sample(contest, value, metric).size() > 0))
+                .filter(value -> contests.stream()
+                        .anyMatch(contest -> sample(contest, value, metric).size() > 0))
                 .boxed()
                 .toList();
         ChangeRule rule = ChangeRule.USUAL.among(measured.size() - 1L);

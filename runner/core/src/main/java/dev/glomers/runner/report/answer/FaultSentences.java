@@ -20,9 +20,8 @@ record FaultSentences(Comparison comparison) {
         if (leading.isEmpty()) {
             return withoutEffects(effects);
         }
-        Statement statement = leading.size() == 1
-                ? leading.get(0).statement(Amounts.capitalized(under(leading)))
-                : together(leading);
+        Statement statement =
+                leading.size() == 1 ? leading.get(0).statement(Amounts.capitalized(under(leading))) : together(leading);
         statement = withDependence(statement, leading);
         List<Effect> rest = effects.stream().filter(it -> !leading.contains(it)).toList();
         for (List<Effect> alike : CellGroup.by(rest, FaultSentences::kind).values()) {
@@ -83,10 +82,17 @@ record FaultSentences(Comparison comparison) {
         return switch (first.shape()) {
             case GENERAL ->
                 "The %s %s to %s%s."
-                        .formatted(first.bySetting().size() > 1 ? Finding.MEAN : "figure", first.overall().verb(), figures(alike, ""), isClear(first) ? "" : ", but that may be chance");
+                        .formatted(
+                                first.bySetting().size() > 1 ? Finding.MEAN : "figure",
+                                first.overall().verb(),
+                                figures(alike, ""),
+                                isClear(first) ? "" : ", but that may be chance");
             case REVERSES, LOCAL ->
                 "%s, the figure %s.%s"
-                        .formatted(Amounts.capitalized(under(alike)), first.predicate(), Statement.reservation(first.stated()));
+                        .formatted(
+                                Amounts.capitalized(under(alike)),
+                                first.predicate(),
+                                Statement.reservation(first.stated()));
             case NONE -> "There is hardly any change " + under(alike) + ".";
             case UNCLEAR -> "The repeats show no clear change " + under(alike) + ".";
         };
@@ -97,7 +103,10 @@ record FaultSentences(Comparison comparison) {
         boolean isSame = effects.stream().allMatch(it -> it.shape() == Effect.Shape.NONE);
         String culprit = isSame || effects.size() == 1
                 ? ""
-                : " " + comparison.axis().where(Collections.max(gaps, Gap.BY_SIZE).to());
+                : " "
+                        + comparison
+                                .axis()
+                                .where(Collections.max(gaps, Gap.BY_SIZE).to());
         return Statement.plain("%s, the %s %s%s."
                         .formatted(
                                 Amounts.capitalized(under(effects)),
@@ -113,9 +122,11 @@ record FaultSentences(Comparison comparison) {
             return statement;
         }
         Dependence main = Dependence.of(comparison, leading.get(0));
-        Statement result = main.addTo(statement, comparison.values().size() > 2 ? " " + under(leading.subList(0, 1)) : "");
+        Statement result =
+                main.addTo(statement, comparison.values().size() > 2 ? " " + under(leading.subList(0, 1)) : "");
         Map<String, List<Effect>> others = CellGroup.by(
-                leading.subList(1, leading.size()), it -> Dependence.of(comparison, it).predicate());
+                leading.subList(1, leading.size()),
+                it -> Dependence.of(comparison, it).predicate());
         others.remove("");
         for (Map.Entry<String, List<Effect>> alike : others.entrySet()) {
             result = result.adding(
@@ -127,6 +138,11 @@ record FaultSentences(Comparison comparison) {
     }
 
     private String under(List<Effect> faults) {
-        return "under " + Enumeration.and(faults.stream().map(it -> it.overall().to()).sorted().map(comparison::name).toList());
+        return "under "
+                + Enumeration.and(faults.stream()
+                        .map(it -> it.overall().to())
+                        .sorted()
+                        .map(comparison::name)
+                        .toList());
     }
 }

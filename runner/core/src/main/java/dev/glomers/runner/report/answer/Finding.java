@@ -22,7 +22,8 @@ public final class Finding {
     private final List<Contest> settings;
     private final Statement statement;
 
-    private Finding(CaseSummary summary, List<Contest> contests, Metric metric, List<Contest> settings, Statement statement) {
+    private Finding(
+            CaseSummary summary, List<Contest> contests, Metric metric, List<Contest> settings, Statement statement) {
         this.summary = summary;
         this.contests = contests;
         this.metric = metric;
@@ -39,7 +40,8 @@ public final class Finding {
         return Comparison.of(summary, contests, eligible, metric)
                 .filter(any -> summary.isComparable() && fact.isEmpty())
                 .map(it -> new Finding(summary, contests, metric, it.settings(), compare(it, isRanking, isRestricted)))
-                .orElseGet(() -> new Finding(summary, contests, metric, contests, fact.orElseGet(() -> plain.range(eligible))));
+                .orElseGet(() ->
+                        new Finding(summary, contests, metric, contests, fact.orElseGet(() -> plain.range(eligible))));
     }
 
     private static Statement compare(Comparison comparison, boolean isRanking, boolean isRestricted) {
@@ -56,7 +58,9 @@ public final class Finding {
         Effect effect = comparison.effect(comparison.first(), comparison.last());
         Statement statement = effect.statement("%s instead of %s"
                 .formatted(Amounts.capitalized(axis.where(comparison.last())), axis.words(comparison.first())));
-        return effect.shape() == Effect.Shape.GENERAL ? Dependence.of(comparison, effect).addTo(statement, "") : statement;
+        return effect.shape() == Effect.Shape.GENERAL
+                ? Dependence.of(comparison, effect).addTo(statement, "")
+                : statement;
     }
 
     /** Whether the values of the axis compete, as designs and topologies do. Numbers and faults have effects instead. */
@@ -137,7 +141,9 @@ public final class Finding {
     private String subjectOf(Gap gap) {
         Dimension by = summary.by();
         boolean isOneOfSeveral = by.isAbsenceOfFaults(gap.from()) && by.size() > 2;
-        String where = gap.settings().size() == 1 && settings.size() > 1 ? gap.settings().get(0).where() : "";
+        String where = gap.settings().size() == 1 && settings.size() > 1
+                ? gap.settings().get(0).where()
+                : "";
         String subject = (where + " " + (isOneOfSeveral ? by.where(gap.to()) : "")).strip();
         return subject.isEmpty() ? "" : subject + ", ";
     }
@@ -167,7 +173,8 @@ public final class Finding {
 
     /** The mean of a value of the axis. Empty unless each of these settings has one. */
     public Optional<Double> mean(int value, List<Contest> within) {
-        List<Sample> samples = within.stream().map(it -> it.at(value).sample(metric)).toList();
+        List<Sample> samples =
+                within.stream().map(it -> it.at(value).sample(metric)).toList();
         return samples.isEmpty() || samples.stream().anyMatch(sample -> sample.size() == 0)
                 ? Optional.empty()
                 : Optional.of(Sample.mean(samples));

@@ -22,12 +22,17 @@ record FindingTables(Finding finding) {
         List<Contest> contests = finding.contests();
         Dimension by = finding.summary().by();
         boolean hasMean = finding.settings().size() > 1
-                && by.indexes().stream().anyMatch(value -> finding.mean(value, finding.settings()).isPresent());
+                && by.indexes().stream()
+                        .anyMatch(
+                                value -> finding.mean(value, finding.settings()).isPresent());
         List<AnswerTable.Row> rows = new ArrayList<>();
         if (contests.size() > Math.max(FEW_SETTINGS, by.size())) {
             contests.forEach(setting -> rows.add(row(setting.label(), setting.alternatives(), Stream.empty())));
             if (hasMean) {
-                rows.add(new AnswerTable.Row(nameOfMean(), StatusMark.GOOD, by.indexes().stream().map(this::mean).toList()));
+                rows.add(new AnswerTable.Row(
+                        nameOfMean(),
+                        StatusMark.GOOD,
+                        by.indexes().stream().map(this::mean).toList()));
             }
             return table(by.labels(), rows);
         }
@@ -42,9 +47,13 @@ record FindingTables(Finding finding) {
     AnswerTable ofMeans() {
         CaseSummary summary = finding.summary();
         return table(
-                List.of(finding.settings().size() > 1 ? nameOfMean() : finding.settings().get(0).label()),
+                List.of(
+                        finding.settings().size() > 1
+                                ? nameOfMean()
+                                : finding.settings().get(0).label()),
                 Contest.of(summary.cells(), summary.by(), List.of()).alternatives().stream()
-                        .map(value -> new AnswerTable.Row(value.name(), StatusMark.ofAll(value.cells()), List.of(mean(value.index()))))
+                        .map(value -> new AnswerTable.Row(
+                                value.name(), StatusMark.ofAll(value.cells()), List.of(mean(value.index()))))
                         .toList());
     }
 
@@ -55,7 +64,9 @@ record FindingTables(Finding finding) {
 
     private AnswerTable.Row row(String name, List<Alternative> configurations, Stream<AnswerTable.Entry> last) {
         return new AnswerTable.Row(
-                name, markOfRow(configurations), Stream.concat(configurations.stream().map(this::entry), last).toList());
+                name,
+                markOfRow(configurations),
+                Stream.concat(configurations.stream().map(this::entry), last).toList());
     }
 
     private AnswerTable.Entry mean(int value) {

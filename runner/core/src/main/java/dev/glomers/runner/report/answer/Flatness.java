@@ -22,13 +22,18 @@ final class Flatness {
 
     /** {@code " in all 4 settings"}, or the figures of the only one. */
     static String inAll(List<Gap> gaps) {
-        long settings = gaps.stream().map(gap -> gap.settings().get(0).label()).distinct().count();
+        long settings = gaps.stream()
+                .map(gap -> gap.settings().get(0).label())
+                .distinct()
+                .count();
         if (settings > 1) {
             return " " + Contest.inAll(settings);
         }
         DoubleSummaryStatistics means = gaps.stream()
-                .flatMapToDouble(gap -> DoubleStream.of(gap.change().before(), gap.change().after()))
+                .flatMapToDouble(gap ->
+                        DoubleStream.of(gap.change().before(), gap.change().after()))
                 .summaryStatistics();
-        return gaps.get(0).scope() + " (" + Amounts.range(gaps.get(0).change().metric(), means.getMin(), means.getMax()) + ")";
+        return gaps.get(0).scope() + " (" + Amounts.range(gaps.get(0).change().metric(), means.getMin(), means.getMax())
+                + ")";
     }
 }

@@ -39,11 +39,15 @@ record Gap(List<Contest> settings, int from, int to, MetricChange change, boolea
     /** Whether the interval excludes 0, or the gap is large and the repeats of its two sides do not overlap. */
     private static boolean isLikely(MetricChange change, List<Contrast> settings) {
         double clearance = settings.stream()
-                .mapToDouble(it -> change.isRise() ? it.after().min() - it.before().max() : it.before().min() - it.after().max())
+                .mapToDouble(it -> change.isRise()
+                        ? it.after().min() - it.before().max()
+                        : it.before().min() - it.after().max())
                 .sum();
         boolean isLarge = change.size() > LARGE || change.metric().unit() == Metric.Unit.FRACTION;
         return isLarge && clearance > 0
-                || change.interval().filter(it -> it.isAboveZero() || it.isBelowZero()).isPresent();
+                || change.interval()
+                        .filter(it -> it.isAboveZero() || it.isBelowZero())
+                        .isPresent();
     }
 
     boolean isClear() {

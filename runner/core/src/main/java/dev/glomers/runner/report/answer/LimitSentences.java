@@ -36,18 +36,23 @@ record LimitSentences(
     /** Empty without limits, and if the axis is neither one to choose on nor a number along which a limit is crossed. */
     static Optional<Choice> of(CaseSummary summary, List<Contest> settings) {
         Dimension axis = summary.by();
-        List<Bound> bounds = summary.cells().stream().flatMap(LimitSentences::bounds).distinct().toList();
+        List<Bound> bounds = summary.cells().stream()
+                .flatMap(LimitSentences::bounds)
+                .distinct()
+                .toList();
         if (bounds.isEmpty() || axis.size() < 2 || !summary.isComparable()) {
             return Optional.empty();
         }
         Optional<Metric> cost = cost(summary, bounds);
-        boolean isMissed = summary.cells().stream().anyMatch(cell -> !Alternative.missedLimits(cell).isEmpty());
+        boolean isMissed = summary.cells().stream()
+                .anyMatch(cell -> !Alternative.missedLimits(cell).isEmpty());
         if (cost.isEmpty() && !(axis.isNumeric() && isMissed)) {
             return Optional.empty();
         }
         // A program that is wrong in one setting is no choice in any other.
         List<Integer> eligible = IntStream.range(0, axis.size())
-                .filter(value -> cost.isEmpty() || settings.stream().allMatch(it -> it.at(value).failures() == 0))
+                .filter(value -> cost.isEmpty()
+                        || settings.stream().allMatch(it -> it.at(value).failures() == 0))
                 .boxed()
                 .toList();
         List<String> limits = bounds.stream().map(LimitSentences::text).toList();
@@ -69,10 +74,12 @@ record LimitSentences(
     private static Optional<Metric> cost(CaseSummary summary, List<Bound> bounds) {
         Predicate<Metric> isLimited = metric -> bounds.stream().anyMatch(bound -> bound.metric() == metric);
         List<Metric> metrics = summary.metrics().stream()
-                .filter(it -> !it.countsViolations() && !new CellGroup(summary.cells()).figures(it).isEmpty())
+                .filter(it -> !it.countsViolations()
+                        && !new CellGroup(summary.cells()).figures(it).isEmpty())
                 .toList();
         boolean isChoice = summary.by().isNumeric()
-                ? summary.by().isOfPrograms() && (metrics.size() > 1 || metrics.stream().noneMatch(isLimited))
+                ? summary.by().isOfPrograms()
+                        && (metrics.size() > 1 || metrics.stream().noneMatch(isLimited))
                 : summary.comparesDesigns();
         return metrics.stream().filter(any -> isChoice).min(comparing(isLimited::test));
     }
@@ -97,25 +104,38 @@ record LimitSentences(
             boolean isRest = clauses.size() == byAnswer.size() - 1 && !hasGaps;
             String where = isRest ? Contest.whereRest(own, settings) : Contest.where(own, settings);
             if (!answer.isEmpty()) {
-                clauses.add((clauses.isEmpty() ? words(answer) : shortWords(answer)) + (settings.size() > 1 ? " " + where : ""));
+                clauses.add((clauses.isEmpty() ? words(answer) : shortWords(answer))
+                        + (settings.size() > 1 ? " " + where : ""));
             }
         });
-        String subject = cost.isPresent() ? "Choose " : Amounts.capitalized(theLimits()) + (limits.size() > 1 ? " hold " : " holds ");
+        String subject = cost.isPresent()
+                ? "Choose "
+                : Amounts.capitalized(theLimits()) + (limits.size() > 1 ? " hold " : " holds ");
         String sentence = clauses.size() > MAX_CLAUSES
-                ? (cost.isPresent() ? "The " + kind() + " to choose" : "The range within " + theLimits()) + " depends on the setting."
+                ? (cost.isPresent() ? "The " + kind() + " to choose" : "The range within " + theLimits())
+                        + " depends on the setting."
                 : subject + (clauses.size() == 2 ? String.join(", and ", clauses) : Enumeration.and(clauses)) + ".";
         if (hasGaps) {
             sentence += " No %s meets %s %s."
-                    .formatted(kind(), limits.size() > 1 ? "the limits" : "the limit", Contest.where(byAnswer.getOrDefault(List.<Integer>of(), List.of()), settings));
+                    .formatted(
+                            kind(),
+                            limits.size() > 1 ? "the limits" : "the limit",
+                            Contest.where(byAnswer.getOrDefault(List.<Integer>of(), List.of()), settings));
         }
         List<String> entries = settings.stream().map(this::entry).toList();
         Optional<AnswerTable> map = byAnswer.size() == 1
                 ? Optional.empty()
-                : Optional.of(SettingMap.of(heading(), settings, entries, "close to a limit, which more repeats may miss"));
+                : Optional.of(
+                        SettingMap.of(heading(), settings, entries, "close to a limit, which more repeats may miss"));
         String details = Stream.of(reason(byAnswer.size() > 1), misses(), map.isPresent() ? "" : doubt())
                 .filter(it -> !it.isEmpty())
                 .collect(joining(" "));
-        return new Choice(sentence, details, map, true, settings.stream().flatMap(this::undecided).toList());
+        return new Choice(
+                sentence,
+                details,
+                map,
+                true,
+                settings.stream().flatMap(this::undecided).toList());
     }
 
     /** The value to choose, or all values that meet the limits; empty if none does. */
@@ -144,7 +164,9 @@ record LimitSentences(
 
     /** The same where the axis has been named already. */
     private String shortWords(List<Integer> answer) {
-        return cost.isPresent() && axis.isNumeric() ? SafeText.visible(axis.values().get(answer.get(0))) : words(answer);
+        return cost.isPresent() && axis.isNumeric()
+                ? SafeText.visible(axis.values().get(answer.get(0)))
+                : words(answer);
     }
 
     private String entry(Contest setting) {
@@ -179,23 +201,33 @@ record LimitSentences(
         String figure = settings.size() > 1
                 ? ""
                 : ": " + Amounts.of(metric, passing(settings.get(0)).get(0).mean(metric));
-        String reason = "Of the %ss that meet %s, %s has the %s%s.".formatted(values, theLimits(), differs ? "each" : "it", Amounts.best(metric), figure);
+        String reason = "Of the %ss that meet %s, %s has the %s%s."
+                .formatted(values, theLimits(), differs ? "each" : "it", Amounts.best(metric), figure);
         Optional<Integer> everywhere = passing(settings.get(0)).stream()
                 .map(Alternative::index)
-                .filter(value -> differs && settings.stream().allMatch(it -> it.at(value).meetsLimits()))
+                .filter(value ->
+                        differs && settings.stream().allMatch(it -> it.at(value).meetsLimits()))
                 .findFirst();
-        return reason + everywhere.map(value -> " If one must serve all settings, choose " + axis.labels().get(value) + ".").orElse("");
+        return reason
+                + everywhere
+                        .map(value -> " If one must serve all settings, choose "
+                                + axis.labels().get(value) + ".")
+                        .orElse("");
     }
 
     /** The limits that the other values miss, if there is only one setting. */
     private String misses() {
         List<String> sentences = new ArrayList<>();
-        CellGroup.by(settings.size() == 1 ? settings.get(0).alternatives() : List.<Alternative>of(), LimitSentences::missed)
+        CellGroup.by(
+                        settings.size() == 1 ? settings.get(0).alternatives() : List.<Alternative>of(),
+                        LimitSentences::missed)
                 .forEach((missed, values) -> {
                     if (!missed.isEmpty()) {
                         sentences.add("%s, tests miss %s."
                                 .formatted(
-                                        Amounts.capitalized(axis.where(values.stream().map(Alternative::index).toList())),
+                                        Amounts.capitalized(axis.where(values.stream()
+                                                .map(Alternative::index)
+                                                .toList())),
                                         limits.size() == 1 ? "it" : Enumeration.and(missed)));
                     }
                 });
@@ -220,7 +252,8 @@ record LimitSentences(
         return edges.stream()
                 .filter(LimitSentences::isClose)
                 .findFirst()
-                .map(it -> Amounts.capitalized(axis.where(it.index())) + ", tests come so close to a limit that more repeats may miss it.")
+                .map(it -> Amounts.capitalized(axis.where(it.index()))
+                        + ", tests come so close to a limit that more repeats may miss it.")
                 .orElse("");
     }
 
@@ -228,30 +261,39 @@ record LimitSentences(
     private Stream<Alternative> edges(Contest setting) {
         List<Integer> answer = answer(setting);
         return answer.stream()
-                .filter(value -> cost.isPresent()
-                        || value > 0 && !answer.contains(value - 1)
-                        || !answer.contains(value + 1))
+                .filter(value ->
+                        cost.isPresent() || value > 0 && !answer.contains(value - 1) || !answer.contains(value + 1))
                 .map(setting::at);
     }
 
     /** Whether a test is closer to a limit than the repeats are to each other. */
     private static boolean isClose(Alternative value) {
         return value.cells().size() < ChangeRule.MOST_REPEATS
-                && bounds(value.cells().get(0)).filter(bound -> value.has(bound.metric())).anyMatch(bound -> {
-                    Sample sample = value.sample(bound.metric());
-                    double margin = Math.min(Math.abs(bound.value() - sample.min()), Math.abs(bound.value() - sample.max()));
-                    return margin < sample.max() - sample.min();
-                });
+                && bounds(value.cells().get(0))
+                        .filter(bound -> value.has(bound.metric()))
+                        .anyMatch(bound -> {
+                            Sample sample = value.sample(bound.metric());
+                            double margin = Math.min(
+                                    Math.abs(bound.value() - sample.min()), Math.abs(bound.value() - sample.max()));
+                            return margin < sample.max() - sample.min();
+                        });
     }
 
     /** One miss is a proof, so only values that meet the limits are in doubt. So is their order, if it matters. */
     private Stream<Alternative> undecided(Contest setting) {
         List<Alternative> passing = passing(setting);
-        Stream<Alternative> rivals = cost.filter(any -> passing.size() > 1)
-                .map(metric -> Gap.of(metric, List.of(setting), passing.get(0).index(), passing.get(1).index(), 1))
+        Stream<Alternative> rivals = cost
+                .filter(any -> passing.size() > 1)
+                .map(metric -> Gap.of(
+                        metric,
+                        List.of(setting),
+                        passing.get(0).index(),
+                        passing.get(1).index(),
+                        1))
                 .filter(gap -> gap.change().isOpen())
                 .stream()
                 .flatMap(Gap::configurations);
-        return Stream.concat(edges(setting).filter(it -> it.cells().size() < ChangeRule.FEWEST_REPEATS || isClose(it)), rivals);
+        return Stream.concat(
+                edges(setting).filter(it -> it.cells().size() < ChangeRule.FEWEST_REPEATS || isClose(it)), rivals);
     }
 }

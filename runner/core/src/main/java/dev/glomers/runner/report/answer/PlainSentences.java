@@ -16,7 +16,8 @@ record PlainSentences(CaseSummary summary, List<Contest> contests, Metric metric
         if (values.size() > 1 && values.stream().distinct().count() == 1) {
             String tests = values.size() == summary.cells().size() ? "tests" : "tests that measured it";
             return Optional.of(Statement.plain("The %s is %s in %s %s."
-                    .formatted(metric.quantity(), Amounts.of(metric, values.get(0)), Amounts.all(values.size()), tests)));
+                    .formatted(
+                            metric.quantity(), Amounts.of(metric, values.get(0)), Amounts.all(values.size()), tests)));
         }
         DoubleSummaryStatistics found =
                 values.stream().mapToDouble(it -> it).filter(it -> it > 0).summaryStatistics();
@@ -44,7 +45,8 @@ record PlainSentences(CaseSummary summary, List<Contest> contests, Metric metric
             return Statement.plain(
                     isMeasured
                             ? "Each design fails some tests, so none has the " + Amounts.best(metric) + "."
-                            : "The " + metric.quantity() + " was not measured in any configuration whose tests are valid.");
+                            : "The " + metric.quantity()
+                                    + " was not measured in any configuration whose tests are valid.");
         }
         DoubleSummaryStatistics means =
                 measured.stream().mapToDouble(tests -> tests.mean(metric)).summaryStatistics();

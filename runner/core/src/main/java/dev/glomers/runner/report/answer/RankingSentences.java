@@ -90,7 +90,8 @@ record RankingSentences(Comparison comparison, String scope, List<Standing> stan
         Gap other = reversal.other();
         String clause = "the winner changes with %s: %s has the %s%s (%s for %s), and %s%s (%s)."
                 .formatted(
-                        Enumeration.and(reversal.axes().stream().map(Dimension::noun).toList()),
+                        Enumeration.and(
+                                reversal.axes().stream().map(Dimension::noun).toList()),
                         name(one.from()),
                         superlative(),
                         one.scope(),
@@ -107,7 +108,8 @@ record RankingSentences(Comparison comparison, String scope, List<Standing> stan
         List<Effect> effects = overall.leads().stream()
                 .map(lead -> comparison.effect(lead.from(), lead.to()))
                 .toList();
-        List<Effect> level = effects.stream().filter(it -> it.stated().isEmpty()).toList();
+        List<Effect> level =
+                effects.stream().filter(it -> it.stated().isEmpty()).toList();
         if (effects.stream().allMatch(it -> it.shape() == Effect.Shape.GENERAL)) {
             return winner(effects);
         }
@@ -117,7 +119,9 @@ record RankingSentences(Comparison comparison, String scope, List<Standing> stan
                 .dropWhile(level::contains)
                 .findFirst()
                 .filter(it -> it.shape() != Effect.Shape.GENERAL)
-                .filter(it -> !hasLoser || it.stated().get(0).isClear() || it.stated().get(0).change().size() > TWOFOLD);
+                .filter(it -> !hasLoser
+                        || it.stated().get(0).isClear()
+                        || it.stated().get(0).change().size() > TWOFOLD);
         if (partial.isPresent()) {
             return partly(partial.get());
         }
@@ -128,9 +132,7 @@ record RankingSentences(Comparison comparison, String scope, List<Standing> stan
         Gap lead = effects.get(0).overall();
         boolean isEverywhere = standings.size() > 1
                 && standings.stream().allMatch(it -> it.contenders().equals(List.of(lead.from())));
-        String where = isEverywhere
-                ? " " + Contest.inAll(standings.size()) + ": on average "
-                : lead.scope() + ": ";
+        String where = isEverywhere ? " " + Contest.inAll(standings.size()) + ": on average " : lead.scope() + ": ";
         String sentence = "%s%s has the %s%s%s, against %s for %s%s%s."
                 .formatted(
                         scope,
@@ -142,7 +144,8 @@ record RankingSentences(Comparison comparison, String scope, List<Standing> stan
                         effects.size() > 1 ? "the runner-up, " : "",
                         name(lead.to()),
                         lead.factor());
-        Statement statement = Statement.of(sentence, effects.stream().map(Effect::overall).toList());
+        Statement statement =
+                Statement.of(sentence, effects.stream().map(Effect::overall).toList());
         return Dependence.of(comparison, effects.get(0)).addTo(statement, "", Gap::against);
     }
 
@@ -156,19 +159,24 @@ record RankingSentences(Comparison comparison, String scope, List<Standing> stan
                 ? ", but loses to it%s.".formatted(leads.get(1).scope())
                 : ". The two %s %s."
                         .formatted(
-                                effect.calm().stream().allMatch(Gap::isNegligible) ? "are about the same" : "show no clear difference",
+                                effect.calm().stream().allMatch(Gap::isNegligible)
+                                        ? "are about the same"
+                                        : "show no clear difference",
                                 effect.whereCalm());
         String sentence = "%s%s has %s than %s%s (%s)%s"
-                .formatted(scope, name(lead.from()), comparative(), name(lead.to()), lead.scope(), lead.against(), rest);
+                .formatted(
+                        scope, name(lead.from()), comparative(), name(lead.to()), lead.scope(), lead.against(), rest);
         return Statement.of(sentence, leads).needing(effect.needed());
     }
 
     /** The leader and the rivals that it does not beat in general, against the first one that it does. */
     private Statement several(int leader, List<Effect> effects) {
-        Map<Boolean, List<Effect>> areBeaten = effects.stream().collect(partitioningBy(it -> it.shape() == Effect.Shape.GENERAL));
+        Map<Boolean, List<Effect>> areBeaten =
+                effects.stream().collect(partitioningBy(it -> it.shape() == Effect.Shape.GENERAL));
         List<Effect> close = areBeaten.getOrDefault(false, List.of());
         Gap lead = areBeaten.getOrDefault(true, List.of()).get(0).overall();
-        List<String> leaders = Stream.concat(Stream.of(leader), close.stream().map(it -> it.overall().to()))
+        List<String> leaders = Stream.concat(
+                        Stream.of(leader), close.stream().map(it -> it.overall().to()))
                 .map(value -> name(value) + " (" + amount(comparison.mean(value, comparison.settings())) + ")")
                 .toList();
         boolean areSame = close.stream().allMatch(it -> it.shape() == Effect.Shape.NONE);
@@ -192,7 +200,8 @@ record RankingSentences(Comparison comparison, String scope, List<Standing> stan
         if (shown.isPresent()) {
             return partly(comparison.effect(shown.get().from(), shown.get().to()));
         }
-        String names = scope + Enumeration.some(comparison.values().stream().map(this::name).toList(), MAX_NAMED);
+        String names = scope
+                + Enumeration.some(comparison.values().stream().map(this::name).toList(), MAX_NAMED);
         String quantity = comparison.metric().quantity();
         String sentence = spreads.stream().allMatch(Gap::isNegligible)
                 ? "%s have about the same %s%s.".formatted(names, quantity, Flatness.inAll(spreads))

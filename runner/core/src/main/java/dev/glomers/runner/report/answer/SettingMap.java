@@ -27,15 +27,19 @@ final class SettingMap {
                 .skip(1)
                 .filter(axis -> axis.size() <= AnswerTable.MAX_COLUMNS)
                 .reduce((earlier, later) -> later);
-        List<Dimension> down = axes.stream().filter(axis -> !across.equals(Optional.of(axis))).toList();
+        List<Dimension> down =
+                axes.stream().filter(axis -> !across.equals(Optional.of(axis))).toList();
         List<String> columns = across.map(Dimension::labels).orElse(List.of(""));
 
         Map<String, List<AnswerTable.Entry>> rows = new LinkedHashMap<>();
         AnswerTable.Entry untested = AnswerTable.Entry.of(Numbers.NOTHING, StatusMark.GOOD);
         for (int index = 0; index < settings.size(); index++) {
             Contest setting = settings.get(index);
-            rows.computeIfAbsent(setting.label(down), any -> new ArrayList<>(Collections.nCopies(columns.size(), untested)))
-                    .set(across.map(setting::indexOn).orElse(0), AnswerTable.Entry.of(texts.get(index), StatusMark.GOOD));
+            rows.computeIfAbsent(
+                            setting.label(down), any -> new ArrayList<>(Collections.nCopies(columns.size(), untested)))
+                    .set(
+                            across.map(setting::indexOn).orElse(0),
+                            AnswerTable.Entry.of(texts.get(index), StatusMark.GOOD));
         }
         return new AnswerTable(
                 List.of(heading),

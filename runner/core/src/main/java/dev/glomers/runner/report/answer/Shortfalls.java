@@ -67,7 +67,8 @@ final class Shortfalls {
             String names = Enumeration.some(designs, MAX_NAMED);
             String tests = total == 1
                     ? "the only test"
-                    : (count == total ? Amounts.all(total) : UnitFormat.count(count) + " of " + UnitFormat.count(total)) + " tests";
+                    : (count == total ? Amounts.all(total) : UnitFormat.count(count) + " of " + UnitFormat.count(total))
+                            + " tests";
             String predicate = wrong.predicate(names.isEmpty() ? count > 1 : designs.size() > 1);
             String clause = names.isEmpty()
                     ? tests + " " + predicate
@@ -75,7 +76,9 @@ final class Shortfalls {
             String sentence = where.isEmpty()
                     ? names.isEmpty() ? Amounts.capitalized(clause) : clause
                     : Amounts.capitalized(where) + ", " + clause;
-            return (upTo.isEmpty() ? "" : "All tests" + (names.isEmpty() ? "" : " of " + names) + " are valid up to " + upTo + ". ")
+            return (upTo.isEmpty()
+                            ? ""
+                            : "All tests" + (names.isEmpty() ? "" : " of " + names) + " are valid up to " + upTo + ". ")
                     + sentence
                     + (wrong.isExpected() ? ", as expected." : ".");
         }
@@ -147,8 +150,8 @@ final class Shortfalls {
             int first = affected.stream().mapToInt(axis::indexOf).min().orElseThrow();
             List<CellRecord> below =
                     ofDesign.stream().filter(test -> axis.indexOf(test) < first).toList();
-            boolean lasts =
-                    counted.stream().anyMatch(test -> axis.indexOf(test) == axis.size() - 1 && !Variant.isMeasured(test));
+            boolean lasts = counted.stream()
+                    .anyMatch(test -> axis.indexOf(test) == axis.size() - 1 && !Variant.isMeasured(test));
             if (lasts && !below.isEmpty() && below.stream().allMatch(Variant::isMeasured)) {
                 upTo = axis.words(below.stream().mapToInt(axis::indexOf).max().orElseThrow());
                 Stream.of(affected, counted).forEach(tests -> tests.removeIf(test -> axis.indexOf(test) != first));

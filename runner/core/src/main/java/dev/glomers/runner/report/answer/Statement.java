@@ -28,7 +28,13 @@ record Statement(
     }
 
     static Statement of(String sentence, List<Gap> stated) {
-        return new Statement(sentence + reservation(stated), List.of(), stated, List.of(), Optional.empty(), Optional.empty())
+        return new Statement(
+                        sentence + reservation(stated),
+                        List.of(),
+                        stated,
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty())
                 .doubting(stated.stream().filter(gap -> !gap.isClear()).toList());
     }
 

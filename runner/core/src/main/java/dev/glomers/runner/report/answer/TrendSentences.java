@@ -43,7 +43,8 @@ record TrendSentences(Comparison comparison) {
 
     /** {@code As the node count goes from 5 to 25}. */
     private String condition(Gap gap) {
-        return "As " + comparison.axis().noun() + " goes from " + comparison.axis().range(gap.from(), gap.to());
+        return "As " + comparison.axis().noun() + " goes from "
+                + comparison.axis().range(gap.from(), gap.to());
     }
 
     private Optional<Turn> turn(List<Contest> settings) {
@@ -61,7 +62,8 @@ record TrendSentences(Comparison comparison) {
         long agreeing = comparison.settings().stream()
                 .filter(setting -> turn.gaps().stream()
                         .map(gap -> comparison.gap(gap.from(), gap.to(), List.of(setting)))
-                        .allMatch(gap -> gap.matters() && gap.isRise() == turn.fromFirst().isRise()))
+                        .allMatch(gap -> gap.matters()
+                                && gap.isRise() == turn.fromFirst().isRise()))
                 .count();
         return 2 * agreeing > comparison.settings().size();
     }
@@ -75,7 +77,9 @@ record TrendSentences(Comparison comparison) {
                         gap.isRise() ? "peaks at" : "dips to",
                         figure(gap.change().after(), gap.to()),
                         figure(gap.change().before(), gap.from()),
-                        figure(turn.fromLast().change().before(), turn.fromLast().from()));
+                        figure(
+                                turn.fromLast().change().before(),
+                                turn.fromLast().from()));
         return Statement.of(Amounts.capitalized(scope.isEmpty() ? clause : scope + ", " + clause), turn.gaps());
     }
 
@@ -100,7 +104,9 @@ record TrendSentences(Comparison comparison) {
     }
 
     private Statement local(Effect ends) {
-        return withException(ends.statement(condition(ends.overall())), setbacks(ends.stated().get(0).isRise()));
+        return withException(
+                ends.statement(condition(ends.overall())),
+                setbacks(ends.stated().get(0).isRise()));
     }
 
     /** In each setting, the largest step against the trend, if it has any. */
@@ -124,7 +130,8 @@ record TrendSentences(Comparison comparison) {
     }
 
     private Statement withException(Statement statement, List<Gap> setbacks) {
-        Statement needing = statement.needing(setbacks.stream().filter(Gap::matters).toList());
+        Statement needing =
+                statement.needing(setbacks.stream().filter(Gap::matters).toList());
         return setbacks.stream()
                 .filter(Gap::isShown)
                 .max(Gap.BY_WEIGHT)
@@ -140,14 +147,18 @@ record TrendSentences(Comparison comparison) {
 
     /** The form of the mean, if each setting has it too. */
     private Optional<Curve> curve(List<Gap> setbacks) {
-        List<Double> xs = comparison.values().stream().map(comparison.axis().numbers()::get).toList();
+        List<Double> xs = comparison.values().stream()
+                .map(comparison.axis().numbers()::get)
+                .toList();
         return Curve.through(xs, means(comparison.settings()))
                 .filter(curve -> setbacks.isEmpty()
                         && comparison.settings().stream().allMatch(it -> curve.hasFormOf(xs, means(List.of(it)))));
     }
 
     private List<Double> means(List<Contest> settings) {
-        return comparison.values().stream().map(value -> comparison.mean(value, settings)).toList();
+        return comparison.values().stream()
+                .map(value -> comparison.mean(value, settings))
+                .toList();
     }
 
     /** The ends show no change, but two other values may. */
@@ -160,10 +171,14 @@ record TrendSentences(Comparison comparison) {
             return part.statement(condition(part.overall()));
         }
         Gap widest = Collections.max(spreads, Gap.BY_SIZE);
-        Gap inOrder = comparison.gap(Math.min(widest.from(), widest.to()), Math.max(widest.from(), widest.to()), widest.settings());
-        String predicate =
-                spreads.stream().allMatch(Gap::isNegligible) ? Flatness.same(spreads) : Flatness.unclear(List.of(inOrder));
-        return Statement.plain("%s, the %s %s.".formatted(condition(ends.overall()), comparison.metric().quantity(), predicate))
+        Gap inOrder = comparison.gap(
+                Math.min(widest.from(), widest.to()), Math.max(widest.from(), widest.to()), widest.settings());
+        String predicate = spreads.stream().allMatch(Gap::isNegligible)
+                ? Flatness.same(spreads)
+                : Flatness.unclear(List.of(inOrder));
+        return Statement.plain("%s, the %s %s."
+                        .formatted(
+                                condition(ends.overall()), comparison.metric().quantity(), predicate))
                 .needing(spreads);
     }
 }

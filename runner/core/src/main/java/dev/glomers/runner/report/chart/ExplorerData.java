@@ -1,6 +1,5 @@
 package dev.glomers.runner.report.chart;
 
-import dev.glomers.runner.report.answer.Finding;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.Metric;
@@ -8,6 +7,7 @@ import dev.glomers.runner.report.analysis.CaseSummary;
 import dev.glomers.runner.report.analysis.Dimension;
 import dev.glomers.runner.report.analysis.Variation;
 import dev.glomers.runner.report.answer.Alternative;
+import dev.glomers.runner.report.answer.Finding;
 import dev.glomers.runner.report.effects.Sample;
 import dev.glomers.runner.report.format.Numbers;
 import java.math.BigDecimal;

@@ -72,8 +72,9 @@ public record FindingChart(Finding finding) {
         legend.add(new Chart.Entry(
                 new MarkStyle("", MarkStyle.Shape.SMALL_CIRCLE, true),
                 finding.contests().size() > 1 ? "one setting" : "one test"));
-        MarkStyle ofMeans =
-                finding.colours().isEmpty() ? MarkStyle.ofAlternative(0) : new MarkStyle("", MarkStyle.Shape.CIRCLE, true);
+        MarkStyle ofMeans = finding.colours().isEmpty()
+                ? MarkStyle.ofAlternative(0)
+                : new MarkStyle("", MarkStyle.Shape.CIRCLE, true);
         legend.add(new Chart.Entry(ofMeans, Finding.MEAN));
         for (String name : finding.colours().map(Dimension::labels).orElse(List.of())) {
             legend.add(new Chart.Entry(MarkStyle.ofAlternative(legend.size() - FIRST_COLOUR), name));
@@ -82,7 +83,9 @@ public record FindingChart(Finding finding) {
     }
 
     private int series(Contest setting) {
-        return finding.colours().map(axis -> FIRST_COLOUR + setting.indexOn(axis)).orElse(SETTINGS);
+        return finding.colours()
+                .map(axis -> FIRST_COLOUR + setting.indexOn(axis))
+                .orElse(SETTINGS);
     }
 
     private List<Dot> means(List<Contest> settings, int series, String name) {
@@ -125,7 +128,8 @@ public record FindingChart(Finding finding) {
         List<Layer> layers = new ArrayList<>();
         curves.stream()
                 .filter(curve -> !curve.isEmpty())
-                .forEach(curve -> layers.add(Layer.curve(curve.get(0).series(), curve.stream().map(point).toList())));
+                .forEach(curve -> layers.add(Layer.curve(
+                        curve.get(0).series(), curve.stream().map(point).toList())));
         CellGroup.by(dots, Dot::series)
                 .forEach((series, own) -> layers.add(
                         Layer.marks(series, "", own.stream().map(point).toList())));

@@ -70,7 +70,8 @@ public record ComparisonReport(
         if (regressions() > 0) {
             return Verdict.FAILED;
         }
-        boolean isOpen = runs.stream().anyMatch(run -> !run.possibleRegressions().isEmpty());
+        boolean isOpen =
+                runs.stream().anyMatch(run -> !run.possibleRegressions().isEmpty());
         return isOpen || !isComplete() ? Verdict.UNDECIDED : Verdict.PASSED;
     }
 

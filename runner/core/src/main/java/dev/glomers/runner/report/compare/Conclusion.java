@@ -40,7 +40,8 @@ public record Conclusion(
                         Judgement.NEGLIGIBLE,
                         Judgement.SAME)
                 .filter(judgement -> run.count(judgement) > 0
-                        || judgement == Judgement.UNDECIDED && !run.undecidedCells().isEmpty())
+                        || judgement == Judgement.UNDECIDED
+                                && !run.undecidedCells().isEmpty())
                 .findFirst()
                 .orElse(Judgement.NOT_JUDGED);
         String headline = headline(run, overall);

@@ -52,12 +52,16 @@ final class MetricTable {
             Map<String, List<JudgedMetric>> bySetting = run.bySetting();
             for (CellComparison cell : run.cells()) {
                 rows.add(verdictRow(run, cell));
-                bySetting.getOrDefault(cell.cell(), List.of()).forEach(it -> rows.add(metricRow(run, cell.cell(), cell.other().name(), it)));
+                bySetting
+                        .getOrDefault(cell.cell(), List.of())
+                        .forEach(it -> rows.add(
+                                metricRow(run, cell.cell(), cell.other().name(), it)));
             }
             for (ScopeChange change : run.changes()) {
                 change.overall()
                         .filter(it -> change.scope().hasSeveralSettings() && it.judgement() != Judgement.SAME)
-                        .ifPresent(it -> rows.add(metricRow(run, change.scope().id(), change.scope().name(), it)));
+                        .ifPresent(it -> rows.add(metricRow(
+                                run, change.scope().id(), change.scope().name(), it)));
             }
         }
         for (Map<String, @Nullable Object> row : rows) {
@@ -103,8 +107,7 @@ final class MetricTable {
         int after = judged.deltas().stream()
                 .mapToInt(it -> it.samples().after().size())
                 .sum();
-        Map<String, @Nullable Object> row =
-                row(run, cell, name, change.metric().label(), before, after);
+        Map<String, @Nullable Object> row = row(run, cell, name, change.metric().label(), before, after);
         putMeasurements(row, change.before(), change.after(), change.share(), change.interval());
         row.put("judgement", key(judged.judgement()));
         row.put("regression", run.failsGate(judged.judgement()));

@@ -28,7 +28,8 @@ record MissingSeeds(String text, List<String> command) {
 
     static MissingSeeds of(RunComparison run, List<Metric> metrics) {
         Optional<Integer> repeats = run.undecidedCells().stream()
-                .map(cell -> Math.min(cell.base().cells().size(), cell.other().cells().size()))
+                .map(cell -> Math.min(
+                        cell.base().cells().size(), cell.other().cells().size()))
                 .min(Integer::compare);
         if (repeats.isEmpty() || repeats.get() >= ChangeRule.MOST_REPEATS) {
             return NONE;
@@ -58,7 +59,8 @@ record MissingSeeds(String text, List<String> command) {
     /** False if the base already has more repeats than the run in some group, as a baseline for CI may. */
     private static boolean needsBoth(RunComparison run) {
         return run.undecidedCells().stream()
-                .allMatch(cell -> cell.base().cells().size() <= cell.other().cells().size());
+                .allMatch(cell ->
+                        cell.base().cells().size() <= cell.other().cells().size());
     }
 
     /** A program that had the same path in both runs, but another content, so that one of its versions is gone. */
@@ -87,7 +89,8 @@ record MissingSeeds(String text, List<String> command) {
                 ? "run the experiment with --against " + commit.substring(0, 12) + ", which takes the base from git."
                 : "run both versions again with more --repeats.";
         String what = program.endsWith("-jar") ? "Glomers itself" : "the " + program;
-        return "Seeds can't be added to both runs, because " + what + " was replaced between them. To decide, " + advice;
+        return "Seeds can't be added to both runs, because " + what + " was replaced between them. To decide, "
+                + advice;
     }
 
     private static String percent(double share) {

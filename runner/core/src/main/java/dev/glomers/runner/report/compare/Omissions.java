@@ -103,8 +103,10 @@ record Omissions(List<String> gaps, List<String> remarks) {
         boolean isGate = run.criteria().threshold().isPresent();
         return metrics.stream()
                 .filter(metric -> run.deltas().noneMatch(delta -> delta.metric() == metric && delta.isComparable())
-                        || isGate && run.settings()
-                                .anyMatch(it -> it.metric() == metric && it.judgement() == Judgement.NOT_COMPARABLE))
+                        || isGate
+                                && run.settings()
+                                        .anyMatch(it ->
+                                                it.metric() == metric && it.judgement() == Judgement.NOT_COMPARABLE))
                 .map(Metric::label)
                 .toList();
     }

@@ -94,7 +94,8 @@ public record ChangeRule(OptionalDouble threshold, long differences) {
                 before,
                 after,
                 repeats,
-                Optional.of(new MetricChange.Uncertainty(interval, ratios.logRatio().pValue())),
+                Optional.of(
+                        new MetricChange.Uncertainty(interval, ratios.logRatio().pValue())),
                 outcome(metric, before, after, repeats, interval));
     }
 

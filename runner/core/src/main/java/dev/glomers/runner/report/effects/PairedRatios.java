@@ -43,13 +43,17 @@ record PairedRatios(Metric metric, List<Setting> settings) {
 
     /** @param contrasts each with at least two repeats */
     static PairedRatios of(Metric metric, List<Contrast> contrasts) {
-        List<List<Contrast.Pair>> pairs = contrasts.stream().map(Contrast::pairs).toList();
+        List<List<Contrast.Pair>> pairs =
+                contrasts.stream().map(Contrast::pairs).toList();
         Map<String, Long> settingsBySeed =
                 pairs.stream().flatMap(List::stream).collect(groupingBy(Contrast.Pair::seed, TreeMap::new, counting()));
         // The seeds that all settings have come first, so that they get the same index in each.
         Comparator<Contrast.Pair> commonFirst = comparing(pair -> -settingsBySeed.getOrDefault(pair.seed(), 0L));
         Function<List<Contrast.Pair>, Setting> setting = own -> new Setting(
-                own.stream().sorted(commonFirst.thenComparing(Contrast.Pair::seed)).toList(), shift(metric, own));
+                own.stream()
+                        .sorted(commonFirst.thenComparing(Contrast.Pair::seed))
+                        .toList(),
+                shift(metric, own));
         return new PairedRatios(metric, pairs.stream().map(setting).toList());
     }
 
@@ -79,7 +83,9 @@ record PairedRatios(Metric metric, List<Setting> settings) {
         for (int seed = 0; seed < seeds; seed++) {
             double sum = 0;
             for (int at = 0; at < settings.size(); at++) {
-                sum += logarithmicMean(before[at], after[at]) / total * settings.get(at).logRatio(seed);
+                sum += logarithmicMean(before[at], after[at])
+                        / total
+                        * settings.get(at).logRatio(seed);
             }
             bySeed.add(sum);
         }
@@ -100,7 +106,8 @@ record PairedRatios(Metric metric, List<Setting> settings) {
      */
     Interval interval(double before, double after, double errorRate) {
         Interval logarithms = logRatio().interval(errorRate);
-        double base = before + Estimate.mean(settings.stream().map(Setting::shift).toList());
+        double base =
+                before + Estimate.mean(settings.stream().map(Setting::shift).toList());
         // Only this metric can be negative, and no share is above 1.
         double lowest = metric == Metric.STABLE_OVER_CUT ? Double.NEGATIVE_INFINITY : -before;
         double highest = metric.unit() == Metric.Unit.FRACTION ? 1 - before : Double.POSITIVE_INFINITY;

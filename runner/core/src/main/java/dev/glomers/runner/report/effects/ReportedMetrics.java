@@ -13,7 +13,8 @@ public final class ReportedMetrics {
     /** Those that the key {@code report} names in any case of these runs. */
     public static List<Metric> of(List<Run> runs) {
         return runs.stream()
-                .flatMap(run -> run.cells().stream().map(CellRecord::name).distinct().map(run.manifest()::reportOf))
+                .flatMap(run ->
+                        run.cells().stream().map(CellRecord::name).distinct().map(run.manifest()::reportOf))
                 .flatMap(choice -> choice.knownMetrics().stream())
                 .distinct()
                 .toList();
@@ -21,6 +22,8 @@ public final class ReportedMetrics {
 
     /** The same, followed by the other key metrics. */
     public static List<Metric> withKey(List<Run> runs) {
-        return Stream.concat(of(runs).stream(), Metric.key().stream()).distinct().toList();
+        return Stream.concat(of(runs).stream(), Metric.key().stream())
+                .distinct()
+                .toList();
     }
 }

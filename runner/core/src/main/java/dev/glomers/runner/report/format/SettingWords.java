@@ -30,7 +30,11 @@ public final class SettingWords {
         if (parameter.equals(Axes.NEMESIS)) {
             return values.equals(List.of(Axes.NONE))
                     ? new Place("without", "faults")
-                    : new Place("under", anyOf(values.stream().map(value -> label(parameter, value)).toList()));
+                    : new Place(
+                            "under",
+                            anyOf(values.stream()
+                                    .map(value -> label(parameter, value))
+                                    .toList()));
         }
         List<String> sorted = Axes.areNumbers(values)
                 ? values.stream().sorted(comparingDouble(Axes::number)).toList()
@@ -43,7 +47,8 @@ public final class SettingWords {
         return CellGroup.by(places, Place::preposition).entrySet().stream()
                 .sorted(Map.Entry.comparingByKey(comparingInt(PREPOSITIONS::indexOf)))
                 .map(alike -> alike.getKey() + " "
-                        + Enumeration.and(alike.getValue().stream().map(Place::words).toList()))
+                        + Enumeration.and(
+                                alike.getValue().stream().map(Place::words).toList()))
                 .collect(joining(" "));
     }
 

@@ -48,6 +48,9 @@ public record Highlight(ListedRun run, Answer answer, List<Answer> choices) {
                 .map(answers -> new Highlight(
                         run,
                         answers.get(0),
-                        answers.stream().skip(1).filter(it -> it.choice().isPresent()).toList()));
+                        answers.stream()
+                                .skip(1)
+                                .filter(it -> it.choice().isPresent())
+                                .toList()));
     }
 }

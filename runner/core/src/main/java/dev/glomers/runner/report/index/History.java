@@ -153,7 +153,8 @@ public record History(List<Entry> runs) {
 
     /** The steps of the verdicts, and those of these metrics. */
     public List<RunStep> steps(List<Metric> metrics) {
-        Stream<RunStep> ofVerdicts = configurations().stream().flatMap(id -> new VerdictSteps(this, id).find().stream());
+        Stream<RunStep> ofVerdicts =
+                configurations().stream().flatMap(id -> new VerdictSteps(this, id).find().stream());
         return Stream.concat(ofVerdicts, new StepSearch(this).find(metrics).stream())
                 .toList();
     }

@@ -34,7 +34,8 @@ public record HistoryChart(History history, List<RunStep> steps) {
     /** The runs with steps, the newest first. Those since which a test still fails come before all others. */
     public List<RunChanges> changes() {
         return RunChanges.of(steps).stream()
-                .sorted(Comparator.comparing((RunChanges changes) -> changes.steps().stream().noneMatch(this::isOpenFailure))
+                .sorted(Comparator.comparing(
+                                (RunChanges changes) -> changes.steps().stream().noneMatch(this::isOpenFailure))
                         .thenComparing(changes -> -changes.run()))
                 .toList();
     }
@@ -79,7 +80,8 @@ public record HistoryChart(History history, List<RunStep> steps) {
         List<Metric> metrics = history.metrics();
         Optional<RunStep> focus = focus();
         return history.cases().stream()
-                .sorted(Comparator.comparing(summary -> configurationOf(focus, summary).isEmpty()))
+                .sorted(Comparator.comparing(
+                        summary -> configurationOf(focus, summary).isEmpty()))
                 .map(summary -> data(summary, shown, metrics, focus))
                 .filter(it -> !it.metrics().isEmpty())
                 .toList();
@@ -95,7 +97,8 @@ public record HistoryChart(History history, List<RunStep> steps) {
                             Stream.concat(Stream.of(run), position.stream()).toList()));
         }
         Optional<CellGroup> changed = configurationOf(focus, summary);
-        Optional<Metric> first = changed.flatMap(any -> focus).flatMap(RunStep::change).map(MetricChange::metric);
+        Optional<Metric> first =
+                changed.flatMap(any -> focus).flatMap(RunStep::change).map(MetricChange::metric);
         List<ExplorerData.Column> columns = Stream.of(first.stream(), summary.metrics().stream(), metrics.stream())
                 .flatMap(some -> some)
                 .distinct()
@@ -126,7 +129,13 @@ public record HistoryChart(History history, List<RunStep> steps) {
             axes.set(
                     index,
                     new ExplorerData.Axis(
-                            axis.name(), axis.title(), axis.values(), axis.labels(), axis.numbers(), position.get(index), axis.links()));
+                            axis.name(),
+                            axis.title(),
+                            axis.values(),
+                            axis.labels(),
+                            axis.numbers(),
+                            position.get(index),
+                            axis.links()));
         }
     }
 

@@ -39,8 +39,10 @@ public record ListedRun(Path directory, String address, String link, RunTable ta
     public String configurationHashes() {
         return measurements().stream()
                 .flatMap(run -> CellGroup.of(run.cells()).stream())
-                .filter(group -> group.cells().stream().anyMatch(test -> test.status().isStarted()))
-                .map(group -> Integer.toUnsignedString((summary().experiment() + "/" + group.id()).hashCode(), Character.MAX_RADIX))
+                .filter(group ->
+                        group.cells().stream().anyMatch(test -> test.status().isStarted()))
+                .map(group -> Integer.toUnsignedString(
+                        (summary().experiment() + "/" + group.id()).hashCode(), Character.MAX_RADIX))
                 .collect(Collectors.joining(" "));
     }
 

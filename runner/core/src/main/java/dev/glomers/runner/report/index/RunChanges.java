@@ -38,7 +38,8 @@ public record RunChanges(int run, List<RunStep> steps) {
                 .filter(step -> step.isOfVerdict() || !reversed.contains(step.configuration()))
                 .toList();
         List<RunStep> shown = CellGroup.by(
-                        candidates, step -> List.of(step.isWorse(), step.change().map(MetricChange::metric)))
+                        candidates,
+                        step -> List.of(step.isWorse(), step.change().map(MetricChange::metric)))
                 .values()
                 .stream()
                 .map(alike -> alike.get(0))
@@ -66,8 +67,10 @@ public record RunChanges(int run, List<RunStep> steps) {
 
     /** {@code changed: rate 100 → 50}; empty if the run has changed no option. */
     public Optional<String> options() {
-        List<String> options =
-                steps.stream().flatMap(step -> step.options().stream()).distinct().toList();
+        List<String> options = steps.stream()
+                .flatMap(step -> step.options().stream())
+                .distinct()
+                .toList();
         return options.isEmpty()
                 ? Optional.empty()
                 : Optional.of(SafeText.at("changed: " + Enumeration.some(options, 5), 300));
@@ -76,7 +79,8 @@ public record RunChanges(int run, List<RunStep> steps) {
     /** For a terminal: at most so many of the leading steps, the number of the others, and the options. */
     public List<String> lines(int maxSteps) {
         List<RunStep> shown = leading().stream().limit(maxSteps).toList();
-        List<RunStep> hidden = steps.stream().filter(step -> !shown.contains(step)).toList();
+        List<RunStep> hidden =
+                steps.stream().filter(step -> !shown.contains(step)).toList();
         Stream<String> more = hidden.isEmpty() ? Stream.empty() : Stream.of(summary(hidden));
         return Stream.of(shown.stream().map(RunStep::text), more, options().stream())
                 .flatMap(lines -> lines)

@@ -46,7 +46,8 @@ public record RunStep(
     }
 
     public String text() {
-        return SafeText.visible((isClear() ? "" : "maybe ") + (isWorse ? "worse: " : "better: ") + configuration + words);
+        return SafeText.visible(
+                (isClear() ? "" : "maybe ") + (isWorse ? "worse: " : "better: ") + configuration + words);
     }
 
     /** The changes of metrics, by their run, configuration and metric. */

@@ -69,7 +69,8 @@ public record TestedNodes(SortedMap<String, List<String>> names) {
     private static boolean overlap(List<String> some, List<String> others) {
         return some.stream()
                 .anyMatch(one -> others.stream()
-                        .anyMatch(other -> one.equals(other) || one.endsWith("/" + other) || other.endsWith("/" + one)));
+                        .anyMatch(
+                                other -> one.equals(other) || one.endsWith("/" + other) || other.endsWith("/" + one)));
     }
 
     private List<String> allNames() {

@@ -43,10 +43,12 @@ record VerdictSteps(History history, String configuration) {
         PassRate before = rate(runs[at - 1]);
         PassRate after = rate(runs[at]);
         if (before.hasFailures() == after.hasFailures()) {
-            return before.pValue(after) <= ChangeRule.USUAL.among(runs.length - 1).errorRate();
+            return before.pValue(after)
+                    <= ChangeRule.USUAL.among(runs.length - 1).errorRate();
         }
         boolean hasChanged = !version(runs[at - 1]).equals(version(runs[at]))
-                || !history.changedOptions(configuration, runs[at - 1], runs[at]).isEmpty();
+                || !history.changedOptions(configuration, runs[at - 1], runs[at])
+                        .isEmpty();
         boolean isReversal =
                 Math.abs(after.fraction() - before.fraction()) == 1 && after.total() >= ChangeRule.FEWEST_REPEATS;
         boolean lasts = isSteady(runs, at - LASTING_RUNS, at) && isSteady(runs, at, at + LASTING_RUNS);
@@ -63,6 +65,7 @@ record VerdictSteps(History history, String configuration) {
     }
 
     private String version(int run) {
-        return ProvenanceLines.version(history.runs().get(run).listed().summary().provenance());
+        return ProvenanceLines.version(
+                history.runs().get(run).listed().summary().provenance());
     }
 }

@@ -1,8 +1,8 @@
 package dev.glomers.runner.report.serve;
 
-import dev.glomers.runner.report.Assets;
 import dev.glomers.bench.picture.SpacetimeScript;
 import dev.glomers.runner.archive.PackedStore.PackedPage;
+import dev.glomers.runner.report.Assets;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

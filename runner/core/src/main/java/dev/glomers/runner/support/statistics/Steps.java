@@ -11,6 +11,7 @@ import java.util.List;
 public final class Steps {
     /** Measurements with less noise than this share of their level count as equally exact. */
     private static final double EXACT = 0.005;
+
     private static final int MAX_PARTS = 8;
     private static final double PRICE_OF_PART = 3;
     /** A long series is divided in overlapping windows, so that the time stays linear and the steps are not limited. */

@@ -78,7 +78,9 @@ final class AnswerTest {
     private List<String> undecided() {
         Answer answer = answers().get(0);
         return answer.undecided()
-                .map(it -> answer.summary().axes().stream().map(axis -> axis.label(it.cells().get(0))).collect(joining(", ")))
+                .map(it -> answer.summary().axes().stream()
+                        .map(axis -> axis.label(it.cells().get(0)))
+                        .collect(joining(", ")))
                 .sorted()
                 .toList();
     }
@@ -137,7 +139,7 @@ final class AnswerTest {
         assertEquals(List.of("tree: 4 | 16 | 10", "star: 2 | 48 | 25"), rows());
         assertSentences(
                 "The winner changes with the node count: star has the fewest messages per operation with 5 nodes"
- + " (2 against 4 for tree), and tree with 20 nodes (16 against 48).");
+                        + " (2 against 4 for tree), and tree with 20 nodes (16 against 48).");
         assertEquals("node-count", finding().colours().orElseThrow().name());
     }
 
@@ -151,7 +153,7 @@ final class AnswerTest {
 
         assertSentences(
                 "As the node count goes from 5 to 20, the number of messages per operation rises from 3 to 24"
- + " (8 times as many), on average over 2 settings.",
+                        + " (8 times as many), on average over 2 settings.",
                 "The factor depends on the design. It is 16 for star (from 2 to 32), and 4 for tree (from 4 to 16).");
     }
 
@@ -161,9 +163,8 @@ final class AnswerTest {
         addSteady("relay", "partition-shape=bridge", 2);
         addSteady("gossip", "partition-shape=bridge", 20);
 
-        assertSentences(
-                "relay has fewer messages per operation than gossip with partition-shape bridge (2 against 20)."
-                        + " The two are about the same with partition-shape halves.");
+        assertSentences("relay has fewer messages per operation than gossip with partition-shape bridge (2 against 20)."
+                + " The two are about the same with partition-shape halves.");
     }
 
     @Test
@@ -260,8 +261,10 @@ final class AnswerTest {
         add("raft", "nemesis=pause", 10.2);
         choose("nemesis", Metric.MSGS_PER_OP);
 
-        assertSentences("Under kill, the number of messages per operation rises from 10 to 340 (34 times as many)."
- + " With only one repeat, this may be chance.", "The repeats show no clear change under pause.");
+        assertSentences(
+                "Under kill, the number of messages per operation rises from 10 to 340 (34 times as many)."
+                        + " With only one repeat, this may be chance.",
+                "The repeats show no clear change under pause.");
         assertEquals(List.of("kill", "no faults", "pause"), undecided());
     }
 
@@ -284,7 +287,9 @@ final class AnswerTest {
         choose("node-count", Metric.STABLE_MAX);
 
         assertEquals(
-                List.of("The limit stable-latency.max < 600 ms holds only with 1 or 3 nodes.", "With 2 nodes, tests miss it."),
+                List.of(
+                        "The limit stable-latency.max < 600 ms holds only with 1 or 3 nodes.",
+                        "With 2 nodes, tests miss it."),
                 sentences().subList(0, 2));
     }
 
@@ -296,7 +301,7 @@ final class AnswerTest {
         assertSentences(
                 "All tests are valid up to 30 ms of latency. With 90 ms of latency, 1 of 3 tests fails.",
                 "As the network's latency goes from 10 to 30 ms, the number of messages per operation rises"
- + " from 10 to 30 (3 times as many).");
+                        + " from 10 to 30 (3 times as many).");
         assertEquals("✗ 90 ms of latency: ✗ 90 1/3 not valid", rows().get(2));
     }
 
@@ -309,7 +314,7 @@ final class AnswerTest {
 
         assertSentences(
                 "The number of messages per operation rises from 2 without faults to 6 under kill (3 times as many) and 3 under pause.",
-"There is hardly any change under loss.");
+                "There is hardly any change under loss.");
     }
 
     @Test
@@ -320,7 +325,8 @@ final class AnswerTest {
         }
         choose("nemesis", Metric.MSGS_PER_OP);
 
-        assertSentences("Under kill, the number of messages per operation rises from 1 to 3 (3 times as many), on average over 39 settings.");
+        assertSentences(
+                "Under kill, the number of messages per operation rises from 1 to 3 (3 times as many), on average over 39 settings.");
     }
 
     @Test
@@ -387,7 +393,9 @@ final class AnswerTest {
         add("star", "nemesis=kill", 7, 5, 6);
         add("flood", "nemesis=kill", 40, 60, 50);
 
-        assertSentences("tree (5) and star (6) have the fewest messages per operation, against 50 for flood.", "Their order is not clear.");
+        assertSentences(
+                "tree (5) and star (6) have the fewest messages per operation, against 50 for flood.",
+                "Their order is not clear.");
     }
 
     @Test
@@ -479,7 +487,9 @@ final class AnswerTest {
         }
 
         assertSays("The winner changes with the node count");
-        assertEquals(List.of("5 nodes: tree | tree", "25 nodes: star | star"), rows(finding().map().orElseThrow()));
+        assertEquals(
+                List.of("5 nodes: tree | tree", "25 nodes: star | star"),
+                rows(finding().map().orElseThrow()));
     }
 
     @Test
@@ -526,7 +536,8 @@ final class AnswerTest {
         }
         choose("nemesis", Metric.MSGS_PER_OP);
 
-        assertSays("The factor shrinks as flush and the network's latency increase. It is 31 with flush 50 and 10 ms of latency");
+        assertSays(
+                "The factor shrinks as flush and the network's latency increase. It is 31 with flush 50 and 10 ms of latency");
     }
 
     @Test
@@ -548,7 +559,8 @@ final class AnswerTest {
     void theChoiceIsMadeForEachSettingAndOneNearItsLimitNeedsMoreRepeats() {
         for (int latency : List.of(10, 200, 900)) {
             List.of(150, 350, 550)
-                    .forEach(batch -> addLimited("star", "latency=" + latency + " batch=" + batch, 4200.0 / batch, batch + latency));
+                    .forEach(batch -> addLimited(
+                            "star", "latency=" + latency + " batch=" + batch, 4200.0 / batch, batch + latency));
         }
         cells.get(6).with(Metric.STABLE_MAX, 590);
         choose("batch", Metric.MSGS_PER_OP);
@@ -590,7 +602,9 @@ final class AnswerTest {
             add("star", "nemesis=" + fault, fault.equals("kill") ? 9 : 1);
         }
 
-        assertEquals(List.of("no faults: 1", "kill: 9", "the other 4: 1"), rows(finding().textTable()));
+        assertEquals(
+                List.of("no faults: 1", "kill: 9", "the other 4: 1"),
+                rows(finding().textTable()));
     }
 
     @Test

@@ -75,7 +75,8 @@ final class PlantedEffectsTest {
         }
 
         double measure(int value, int setting, SplittableRandom random, double noise) {
-            double figure = this == NOISY_LEVEL && value == 2 ? random.nextInt(3) == 0 ? 4000 : 100 : truth(value, setting);
+            double figure =
+                    this == NOISY_LEVEL && value == 2 ? random.nextInt(3) == 0 ? 4000 : 100 : truth(value, setting);
             return figure * Math.exp(noise * random.nextGaussian());
         }
 
@@ -83,10 +84,19 @@ final class PlantedEffectsTest {
         String pattern(Axis axis) {
             return switch (this) {
                 case NONE -> "about the same|no clear";
-                case PEAK -> List.of("peaks at \\S+ ms with 20 ms", "^Under partition.* rises", "^[ac] .* and [ac] .*lowest.* for b").get(axis.ordinal());
-                case REVERSAL, CHECKERBOARD -> axis == Axis.DESIGN ? "^The winner changes" : "rises .*, but falls|falls .*, but rises";
-                case ZEROS -> "(from 0 to \\S+ ms with 3 nodes and 1 request/s)|^a has a lower .* with 3 nodes and 1 request/s \\(0 against";
-                case NOISY_LEVEL -> List.of("rises|peaks", "rises.* under partition|^Under partition.* rises", "^a ").get(axis.ordinal());
+                case PEAK ->
+                    List.of(
+                                    "peaks at \\S+ ms with 20 ms",
+                                    "^Under partition.* rises",
+                                    "^[ac] .* and [ac] .*lowest.* for b")
+                            .get(axis.ordinal());
+                case REVERSAL, CHECKERBOARD ->
+                    axis == Axis.DESIGN ? "^The winner changes" : "rises .*, but falls|falls .*, but rises";
+                case ZEROS ->
+                    "(from 0 to \\S+ ms with 3 nodes and 1 request/s)|^a has a lower .* with 3 nodes and 1 request/s \\(0 against";
+                case NOISY_LEVEL ->
+                    List.of("rises|peaks", "rises.* under partition|^Under partition.* rises", "^a ")
+                            .get(axis.ordinal());
             };
         }
     }
@@ -106,7 +116,8 @@ final class PlantedEffectsTest {
                 int done = repeats.getOrDefault(position.toString(), 0);
                 int target = Math.min(mostRepeats, ChangeRule.nextLook(done));
                 for (int repeat = done; repeat < target; repeat++) {
-                    CellRecord cell = cell(axis, position, repeat, planted.measure(position.get(0), position.get(1), random, noise));
+                    CellRecord cell = cell(
+                            axis, position, repeat, planted.measure(position.get(0), position.get(1), random, noise));
                     positions.put(cell.id(), position);
                     cells.add(cell);
                 }
@@ -118,17 +129,22 @@ final class PlantedEffectsTest {
                 return answer.findings().get(0);
             }
             wanted.clear();
-            answer.undecided().forEach(it -> wanted.add(positions.get(it.cells().get(0).id())));
+            answer.undecided()
+                    .forEach(it -> wanted.add(positions.get(it.cells().get(0).id())));
         }
     }
 
     private static CellRecord cell(Axis axis, List<Integer> position, int repeat, double figure) {
         int setting = position.get(1);
         return SampleCells.at(Map.of(
-                        axis.parameter, axis.value(position.get(0)),
-                        "node-count", setting < 2 ? "3" : "5",
-                        "rate", Integer.toString(1 + setting % 2),
-                        "repeat", Integer.toString(repeat)))
+                        axis.parameter,
+                        axis.value(position.get(0)),
+                        "node-count",
+                        setting < 2 ? "3" : "5",
+                        "rate",
+                        Integer.toString(1 + setting % 2),
+                        "repeat",
+                        Integer.toString(repeat)))
                 .seeded(repeat)
                 .with(METRIC, figure)
                 .record();
@@ -136,15 +152,20 @@ final class PlantedEffectsTest {
 
     /** Whether a clear gap has no such direction in truth, or a dependence or an equality is claimed that does not hold. */
     private static boolean claimsFalsely(Finding finding, Planted planted) {
-        boolean hasWrongGap = finding.statement().stated().stream().filter(Gap::isClear).anyMatch(gap -> {
-            double truth = gap.settings().stream()
-                    .mapToInt(finding.contests()::indexOf)
-                    .mapToDouble(setting -> planted.truth(gap.to(), setting) - planted.truth(gap.from(), setting))
-                    .sum();
-            return Math.signum(truth) != (gap.isRise() ? 1 : -1);
-        });
+        boolean hasWrongGap = finding.statement().stated().stream()
+                .filter(Gap::isClear)
+                .anyMatch(gap -> {
+                    double truth = gap.settings().stream()
+                            .mapToInt(finding.contests()::indexOf)
+                            .mapToDouble(
+                                    setting -> planted.truth(gap.to(), setting) - planted.truth(gap.from(), setting))
+                            .sum();
+                    return Math.signum(truth) != (gap.isRise() ? 1 : -1);
+                });
         boolean hasWrongDependence = finding.details().contains("The factor");
-        boolean hasWrongEquality = planted != Planted.NONE && finding.statement().stated().isEmpty() && finding.sentence().contains("same");
+        boolean hasWrongEquality = planted != Planted.NONE
+                && finding.statement().stated().isEmpty()
+                && finding.sentence().contains("same");
         boolean hasWrongForm = finding.sentence().contains("linearly") && planted != Planted.NOISY_LEVEL;
         return hasWrongGap || hasWrongDependence || hasWrongEquality || hasWrongForm;
     }
@@ -158,7 +179,8 @@ final class PlantedEffectsTest {
                 .matcher(finding.sentence() + " " + finding.details().replaceAll("goes from \\d+ to \\d+ ms", ""))
                 .results()
                 .map(MatchResult::group)
-                .forEach(figure -> assertTrue(table.contains(figure), figure + " is not in the table: " + finding.sentence()));
+                .forEach(figure ->
+                        assertTrue(table.contains(figure), figure + " is not in the table: " + finding.sentence()));
     }
 
     @Test
@@ -170,19 +192,23 @@ final class PlantedEffectsTest {
             for (Axis axis : Axis.values()) {
                 for (int trial = 0; trial < TRIALS; trial++) {
                     Finding finding = finding(planted, axis, ++findings, ChangeRule.MOST_REPEATS, NOISE);
-                    String text = "seed %s, %s: %s %s".formatted(findings, planted, finding.sentence(), finding.details());
+                    String text =
+                            "seed %s, %s: %s %s".formatted(findings, planted, finding.sentence(), finding.details());
                     assertFiguresAreInTheTable(finding);
                     if (claimsFalsely(finding, planted)) {
                         wrong.add(text);
                     }
-                    if (!Pattern.compile(planted.pattern(axis)).matcher(finding.sentence()).find()
+                    if (!Pattern.compile(planted.pattern(axis))
+                                    .matcher(finding.sentence())
+                                    .find()
                             || finding.sentence().contains("chance")) {
                         missed.add(text);
                     }
                 }
             }
         }
-        String result = "Of %s findings, %s make a false claim, and %s miss the effect.".formatted(findings, wrong.size(), missed.size());
+        String result = "Of %s findings, %s make a false claim, and %s miss the effect."
+                .formatted(findings, wrong.size(), missed.size());
         System.out.println(result);
         assertTrue(wrong.size() <= 0.03 * findings, () -> result + "\n" + String.join("\n", wrong));
         assertTrue(missed.size() <= 0.02 * findings, () -> result + "\n" + String.join("\n", missed));
@@ -194,7 +220,11 @@ final class PlantedEffectsTest {
         for (Axis axis : Axis.values()) {
             Finding finding = finding(planted, axis, 1, 1, STEADY_NOISE);
 
-            assertTrue(Pattern.compile(planted.pattern(axis)).matcher(finding.sentence()).find(), finding.sentence());
+            assertTrue(
+                    Pattern.compile(planted.pattern(axis))
+                            .matcher(finding.sentence())
+                            .find(),
+                    finding.sentence());
             assertTrue(finding.sentence().endsWith("With only one repeat, this may be chance."), finding.sentence());
         }
     }

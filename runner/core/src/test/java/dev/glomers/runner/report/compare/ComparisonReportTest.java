@@ -112,8 +112,8 @@ final class ComparisonReportTest {
         Run old = run(SampleCells.at(Map.of("jitter", "5")).expectValid().with(Metric.MSGS_PER_OP, 1));
         Run now = run(SampleCells.at(Map.of("args.jitter", "5")).expectValid().with(Metric.MSGS_PER_OP, 2));
         for (List<Run> runs : List.of(List.of(old, now), List.of(now, old))) {
-            RunComparison compared = RunComparison.of(
-                    runs.get(0), runs.get(1), Metric.key(), OptionalDouble.empty(), 1);
+            RunComparison compared =
+                    RunComparison.of(runs.get(0), runs.get(1), Metric.key(), OptionalDouble.empty(), 1);
             assertEquals(1, compared.cells().size());
             assertEquals(List.of(), compared.caveats());
         }
@@ -268,7 +268,8 @@ final class ComparisonReportTest {
     void aChangeThatMayBeChanceIsNoRegressionHoweverGreat() {
         ComparisonReport report = compare(run(seeds(1, 9, 2, 8, 3, 7)), run(seeds(2, 9, 3, 9, 8, 7)));
         assertEquals(Verdict.UNDECIDED, report.verdict());
-        assertTrue(report.as(Format.TEXT).contains("1 difference is undecided after 6 repeats."), report.as(Format.TEXT));
+        assertTrue(
+                report.as(Format.TEXT).contains("1 difference is undecided after 6 repeats."), report.as(Format.TEXT));
     }
 
     @Test
@@ -290,8 +291,8 @@ final class ComparisonReportTest {
     void withoutAThresholdNothingFails() {
         Run base = run(once(1.0));
         Run other = run(once(5.0).ended(CellStatus.INVALID, 1, "Lost 17"));
-        ComparisonReport report = ComparisonReport.of(
-                base, "base", List.of(other), Metric.key(), OptionalDouble.empty());
+        ComparisonReport report =
+                ComparisonReport.of(base, "base", List.of(other), Metric.key(), OptionalDouble.empty());
         assertEquals(0, report.regressions());
         assertTrue(report.as(Format.TEXT).startsWith("1 regression."), report.as(Format.TEXT));
     }

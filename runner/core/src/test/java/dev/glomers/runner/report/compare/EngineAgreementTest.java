@@ -35,8 +35,7 @@ final class EngineAgreementTest {
         Files.writeString(first.resolve("comparison.html"), "");
         Run second =
                 Archive.read(SampleRuns.write(Archive.open(folder), "trial", "?", ofSimulator, ofSimulator.size()));
-        return ComparisonReport.of(
-                Archive.read(first), "base", List.of(second), Metric.key(), OptionalDouble.empty());
+        return ComparisonReport.of(Archive.read(first), "base", List.of(second), Metric.key(), OptionalDouble.empty());
     }
 
     @Test

@@ -58,8 +58,7 @@ final class ScopeChangeTest {
     }
 
     private static ComparisonReport gate(Run base, Run other) {
-        return ComparisonReport.of(
-                base, "base", List.of(other), Metric.key(), OptionalDouble.of(0.05));
+        return ComparisonReport.of(base, "base", List.of(other), Metric.key(), OptionalDouble.of(0.05));
     }
 
     private static RunComparison compare(Run base, Run other) {
@@ -92,7 +91,9 @@ final class ScopeChangeTest {
 
     @Test
     void settingsThatShareOneSeedAreOneObservation() {
-        assertEquals(Verdict.UNDECIDED, gate(noisy(1, SHARED, 1), noisy(1, SHARED, 1.2)).verdict());
+        assertEquals(
+                Verdict.UNDECIDED,
+                gate(noisy(1, SHARED, 1), noisy(1, SHARED, 1.2)).verdict());
     }
 
     @Test

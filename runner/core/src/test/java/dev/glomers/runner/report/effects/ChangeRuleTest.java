@@ -131,9 +131,7 @@ final class ChangeRuleTest {
 
     @Test
     void neitherAnotherRunNorAnotherSettingMakesMoreOfOneSeed() {
-        assertEquals(
-                1,
-                Sample.joined(Collections.nCopies(20, sample("900", 1))).size());
+        assertEquals(1, Sample.joined(Collections.nCopies(20, sample("900", 1))).size());
         Contrast contrast = contrast("10 20 30", "12 23 38");
         assertEquals(
                 ChangeRule.USUAL
@@ -175,9 +173,7 @@ final class ChangeRuleTest {
         DoubleUnaryOperator noisy = uniform -> 1e6 * Math.exp(noise * uniform);
         return Stream.generate(() -> new Contrast(
                         sample(0, random.doubles(repeats).map(noisy)),
-                        sample(
-                                otherSeeds,
-                                random.doubles(repeats).map(noisy).map(it -> factor * it))))
+                        sample(otherSeeds, random.doubles(repeats).map(noisy).map(it -> factor * it))))
                 .limit(1 + random.nextInt(4))
                 .toList();
     }

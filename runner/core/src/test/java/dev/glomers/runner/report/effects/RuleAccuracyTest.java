@@ -131,9 +131,8 @@ final class RuleAccuracyTest {
         assertFindings(name + ", " + label, metric, () -> {
             int[] seeds = random.ints(SEEDS, 0, noise[0][0].length).toArray();
             return Stream.of(noise)
-                    .map(level -> Stream.of(level)
-                            .map(setting -> at(seeds, setting))
-                            .toArray(double[][]::new))
+                    .map(level ->
+                            Stream.of(level).map(setting -> at(seeds, setting)).toArray(double[][]::new))
                     .toArray(double[][][]::new);
         });
     }
@@ -192,8 +191,9 @@ final class RuleAccuracyTest {
             failed += regression.outcome() == Outcome.WORSE ? 1 : 0;
             undecided += regression.seemsWorse() ? 1 : 0;
         }
-        String result = "%s: the gate passes %s of harmless changes, and stops changes of 20 %% as %s clear and %s undecided"
-                .formatted(name, percent(passed, TRIALS), percent(failed, TRIALS), percent(undecided, TRIALS));
+        String result =
+                "%s: the gate passes %s of harmless changes, and stops changes of 20 %% as %s clear and %s undecided"
+                        .formatted(name, percent(passed, TRIALS), percent(failed, TRIALS), percent(undecided, TRIALS));
         System.out.println(result);
         assertTrue(passed >= 0.97 * TRIALS && failed + undecided >= 0.95 * TRIALS, result);
     }

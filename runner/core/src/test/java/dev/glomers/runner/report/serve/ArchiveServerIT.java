@@ -1,6 +1,5 @@
 package dev.glomers.runner.report.serve;
 
-import dev.glomers.runner.report.Assets;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +10,7 @@ import dev.glomers.runner.archive.HostileTexts;
 import dev.glomers.runner.archive.RunWriter;
 import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.archive.SampleRuns;
+import dev.glomers.runner.report.Assets;
 import dev.glomers.runner.report.Reports;
 import java.io.IOException;
 import java.io.InputStream;
