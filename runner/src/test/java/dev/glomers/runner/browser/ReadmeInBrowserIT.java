@@ -30,27 +30,27 @@ final class ReadmeInBrowserIT {
     private static final Path FINDINGS = Path.of("../docs/pictures/findings.png");
     private static final Pattern PUBLISHED = Pattern.compile("(results/matrix/\\w+)/report\\.md");
 
-    /** Puts the first finding about the designs and about each axis into a grid, with its sentence and its chart. */
-    private static final String GRID_OF_FINDINGS = """
-            const titles = {designs: 'Designs: four ways to broadcast',
-              'g-counter': 'Node count: a counter', 'lin-kv': 'Latency: Raft', broadcast: 'Faults: broadcast by gossip'};
-            const grid = document.createElement('div');
-            grid.id = 'picture';
-            grid.style = 'display: grid; grid-template-columns: 500px 500px; gap: 12px; padding: 8px; width: max-content';
+    /** Puts the first finding about the designs and about each axis into one row, with its sentence and its chart. */
+    private static final String ROW_OF_FINDINGS = """
+            const titles = {designs: 'Designs of broadcast',
+              'g-counter': 'Nodes: a counter', 'lin-kv': 'Latency: Raft', broadcast: 'Faults: gossip'};
+            const row = document.createElement('div');
+            row.id = 'picture';
+            row.style = 'display: grid; grid-template-columns: 290px 290px 290px 350px; gap: 8px; padding: 8px; width: max-content';
             for (const [name, title] of Object.entries(titles)) {
               const heading = [...document.querySelectorAll('h2')].find(it => it.firstChild.textContent.trim() === name);
               const finding = [...document.querySelectorAll('.finding')]
                 .find(it => heading.compareDocumentPosition(it) & Node.DOCUMENT_POSITION_FOLLOWING);
               const claim = finding.querySelector('.claim');
-              claim.style = 'font-size: 18px; font-weight: 400; min-height: 6em';
+              claim.style = 'font-size: 16px; font-weight: 400; min-height: 10em';
               heading.textContent = title;
               heading.style = 'margin: 0 0 6px';
               finding.replaceChildren(heading, claim, finding.querySelector('.chart'));
               finding.style.margin = 0;
-              grid.append(finding);
+              row.append(finding);
             }
-            document.body.prepend(grid);
-            return grid.id;
+            document.body.prepend(row);
+            return row.id;
             """;
 
     @Test
@@ -60,7 +60,7 @@ final class ReadmeInBrowserIT {
         assertTrue(link.find(), "The README must link to the published report of the matrix.");
 
         try (Browser browser = Browser.start()) {
-            browser.open(Path.of("..", link.group(1), "report.html"), 1280).script(GRID_OF_FINDINGS);
+            browser.open(Path.of("..", link.group(1), "report.html"), 1280).script(ROW_OF_FINDINGS);
             if ("write".equals(System.getProperty("golden"))) {
                 Files.write(FINDINGS, browser.the("#picture").getScreenshotAs(OutputType.BYTES));
             }
