@@ -36,7 +36,7 @@ final class ReadmeInBrowserIT {
               'g-counter': 'Nodes: a counter', 'lin-kv': 'Latency: Raft', broadcast: 'Faults: gossip'};
             const row = document.createElement('div');
             row.id = 'picture';
-            row.style = 'display: grid; grid-template-columns: 290px 290px 290px 350px; gap: 8px; padding: 8px; width: max-content';
+            row.style = 'display: grid; grid-template-columns: 280px 270px 280px 400px; gap: 8px; padding: 8px; width: max-content';
             for (const [name, title] of Object.entries(titles)) {
               const heading = [...document.querySelectorAll('h2')].find(it => it.firstChild.textContent.trim() === name);
               const finding = [...document.querySelectorAll('.finding')]

@@ -3,6 +3,7 @@ package dev.glomers.runner.report.compare;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.report.effects.ChangeRule;
 import java.util.List;
+import java.util.Optional;
 
 /** The one line that stands for all metrics without a clear change. */
 final class UnclearChanges {
@@ -28,10 +29,23 @@ final class UnclearChanges {
         List<Difference> shown = run.differences();
         return run.suspects()
                 .findFirst()
+                .or(() -> closestToThreshold(run))
                 .map(JudgedMetric::row)
                 .filter(it -> !shown.contains(it))
                 .map(it -> "%s In %s, the %s went from %s to %s."
                         .formatted(line, it.where(), it.what(), it.before(), it.after()))
                 .orElse(line);
+    }
+
+    /** A gate that passes shows the measured change that came closest to failing it. */
+    private static Optional<JudgedMetric> closestToThreshold(RunComparison run) {
+        if (run.criteria().threshold().isEmpty()) {
+            return Optional.empty();
+        }
+        return run.findings()
+                .filter(it ->
+                        it.mayBeWorse() && it.change().isRise() == it.metric().lessIsBetter())
+                .filter(it -> it.change().size() > 0)
+                .findFirst();
     }
 }

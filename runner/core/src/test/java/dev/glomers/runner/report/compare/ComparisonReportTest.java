@@ -256,6 +256,14 @@ final class ComparisonReportTest {
     }
 
     @Test
+    void aGateThatPassesShowsTheChangeThatCameClosestToItsThreshold() {
+        ComparisonReport report = compare(run(seeds(10, 10, 10)), run(seeds(9.8, 10.4, 11)));
+
+        assertEquals(Verdict.PASSED, report.verdict());
+        assertTrue(report.as(Format.MARKDOWN).contains("went from 10 to 10.4."), report.as(Format.MARKDOWN));
+    }
+
+    @Test
     void aChangeForTheBetterIsNoRegression() {
         assertEquals(Verdict.PASSED, compare(run(once(1.0)), run(once(0.5))).verdict());
         SampleCells less = SampleCells.cell("a").expectValid().with(Metric.OK_FRACTION, 0.6);
