@@ -11,6 +11,11 @@ public final class Enumeration {
         return joined(things, " and ");
     }
 
+    /** One of them: "a", "a or b", "a, b or c". */
+    public static String or(List<String> things) {
+        return joined(things, " or ");
+    }
+
     /** Up to so many of them: "a, b and 3 more". */
     public static String some(List<String> things, int limit) {
         return things.size() > limit

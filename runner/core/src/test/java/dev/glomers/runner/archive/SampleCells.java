@@ -1,5 +1,7 @@
 package dev.glomers.runner.archive;
 
+import java.util.Optional;
+import dev.glomers.bench.check.evidence.VerdictBasis;
 import dev.glomers.checkers.text.Warning;
 import dev.glomers.runner.archive.CellRecord.ExpectationResult;
 import dev.glomers.runner.archive.RunManifest.PlannedCell;
@@ -34,6 +36,7 @@ public final class SampleCells {
     private String explanation = "";
     private Duration duration = Duration.ofMillis(1234);
 
+    private Optional<VerdictBasis> basis = Optional.empty();
     private boolean isDisturbed;
     private boolean areNodesToBlame;
     private long seed = 4711;
@@ -91,6 +94,14 @@ public final class SampleCells {
     /** Gives the test a {@code nemesis-script}, which is none of its parameters. */
     public SampleCells playing(String itsScript) {
         script = itsScript;
+        return this;
+    }
+
+    /** The test had this fault once, and it affected so many messages. */
+    public SampleCells hitBy(String fault, long messages) {
+        List<VerdictBasis.FaultCount> faults = List.of(new VerdictBasis.FaultCount(fault, 1, messages));
+        VerdictBasis.Operations none = new VerdictBasis.Operations(0, 0, 0);
+        basis = Optional.of(new VerdictBasis(3, List.of(), faults, List.of(), List.of(), List.of(), none, null));
         return this;
     }
 
@@ -184,7 +195,8 @@ public final class SampleCells {
                         List.of(),
                         null,
                         null)
-                .withBlame(areNodesToBlame || status.isCutOff());
+                .withBlame(areNodesToBlame || status.isCutOff())
+                .withBasis(basis);
     }
 
     private List<String> argv() {

@@ -372,6 +372,9 @@ public final class RunCommand extends ArchiveCommand {
             terminal.title(planned.experiment().question());
         }
         terminal.text(planned.part().describe(planned.chosen()));
+        if (!planned.origin().growing().isEmpty() && planned.part().shard() == null) {
+            terminal.text("More seeds follow where the answer needs them.");
+        }
         faults.describe(planned.cells()).ifPresent(terminal::text);
         MachineChecks.warn(planned.chosen().engine(), planned.cells(), archive.folder(), terminal);
         leftOut.ifPresent(terminal::text);

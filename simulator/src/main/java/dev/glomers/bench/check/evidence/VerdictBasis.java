@@ -64,7 +64,7 @@ public record VerdictBasis(
      */
     public record FaultCount(
             String fault, long times, @Nullable Long messages) {
-        boolean metNothing() {
+        public boolean metNothing() {
             return messages != null && messages == 0;
         }
 

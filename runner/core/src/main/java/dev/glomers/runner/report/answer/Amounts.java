@@ -84,23 +84,29 @@ public final class Amounts {
         return UnitFormat.grouped(new BigDecimal(value, new MathContext(2)));
     }
 
-    /** {@code the 95 % interval of the factor is 6.6 to 9.1}. The effect must have an interval. */
+    /** {@code the ratio of the means is 7.9 (95 % interval: 6.6 to 9.1)}. The effect must have an interval. */
     static String withInterval(MetricChange effect) {
-        String subject = "the " + ChangeRule.INTERVAL_NAME + " of the ";
-        if (hasFactor(effect) && effect.ratio() >= 2) {
-            Interval ratio = effect.ratioInterval().orElseThrow();
-            return subject + "factor is " + ends(ratio, 1, "");
-        }
-        subject += "difference is ";
         if (hasFactor(effect)) {
             Interval ratio = effect.ratioInterval().orElseThrow();
-            return subject + ends(new Interval(ratio.low() - 1, ratio.high() - 1), 100, "+") + " %";
+            return effect.ratio() >= 2
+                    ? "the ratio of the means is " + withInterval(effect.ratio(), ratio, 1, "", "")
+                    : difference(effect.share(), new Interval(ratio.low() - 1, ratio.high() - 1), 100, " %");
         }
         Metric.Unit unit = effect.metric().unit();
-        Interval difference = effect.interval().orElseThrow();
+        double difference = effect.after() - effect.before();
+        Interval interval = effect.interval().orElseThrow();
         return unit == Metric.Unit.FRACTION
-                ? subject + ends(difference, 100, "+") + " percentage points"
-                : (subject + ends(difference, 1, "+") + " " + unit.suffix()).strip();
+                ? difference(difference, interval, 100, " percentage points")
+                : difference(difference, interval, 1, (" " + unit.suffix()).stripTrailing());
+    }
+
+    private static String difference(double value, Interval interval, int scale, String unit) {
+        return "the means differ by " + withInterval(value, interval, scale, "+", unit);
+    }
+
+    private static String withInterval(double value, Interval interval, int scale, String plus, String unit) {
+        return "%s%s (%s: %s)"
+                .formatted(signed(scale * value, 2, plus), unit, ChangeRule.INTERVAL_NAME, ends(interval, scale, plus));
     }
 
     /** With two digits, or with three if the ends would look alike. */

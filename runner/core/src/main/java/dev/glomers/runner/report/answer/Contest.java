@@ -94,7 +94,7 @@ public record Contest(Map<Dimension, Integer> setting, List<Alternative> alterna
     }
 
     /** Empty unless it is one setting, or their values on one axis tell them from the others. */
-    private static Optional<String> name(List<Contest> some, List<Contest> all) {
+    static Optional<String> name(List<Contest> some, List<Contest> all) {
         if (some.size() == all.size()) {
             return Optional.of(inAll(all.size()));
         }

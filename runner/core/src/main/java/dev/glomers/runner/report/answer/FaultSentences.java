@@ -1,5 +1,7 @@
 package dev.glomers.runner.report.answer;
 
+import dev.glomers.runner.archive.CellRecord;
+import dev.glomers.bench.check.evidence.VerdictBasis.FaultCount;
 import static java.util.Comparator.comparing;
 
 import dev.glomers.bench.support.Enumeration;
@@ -11,11 +13,37 @@ import java.util.Map;
 /** Says what each fault does to a metric, against the absence of faults. */
 record FaultSentences(Comparison comparison) {
     Statement statement() {
-        List<Effect> effects = comparison.values().stream()
-                .skip(1)
+        List<Integer> faults = comparison.values().subList(1, comparison.values().size());
+        List<Integer> idle = faults.stream().filter(this::metNothing).toList();
+        List<Effect> effects = faults.stream()
+                .filter(fault -> !idle.contains(fault))
                 .map(fault -> comparison.effect(comparison.first(), fault))
                 .sorted(comparing(Effect::overall, Gap.BY_SIZE.reversed()))
                 .toList();
+        if (idle.isEmpty()) {
+            return statement(effects);
+        }
+        String untested = "No message was affected by %s, so the tests do not show %s effect on the %s."
+                .formatted(
+                        Enumeration.or(idle.stream().map(comparison::name).toList()),
+                        idle.size() == 1 ? "its" : "their",
+                        comparison.metric().quantity());
+        return effects.isEmpty()
+                ? Statement.plain(untested)
+                : statement(effects).adding(untested);
+    }
+
+    /** Whether the fault has affected no message in any test, as when the nodes never talk to each other. */
+    private boolean metNothing(int fault) {
+        return comparison.settings().stream()
+                .flatMap(setting -> setting.at(fault).cells().stream())
+                .map(CellRecord::basis)
+                .allMatch(basis -> basis != null
+                        && !basis.faults().isEmpty()
+                        && basis.faults().stream().allMatch(FaultCount::metNothing));
+    }
+
+    private Statement statement(List<Effect> effects) {
         List<Effect> leading = leading(effects);
         if (leading.isEmpty()) {
             return withoutEffects(effects);
@@ -81,9 +109,9 @@ record FaultSentences(Comparison comparison) {
         Effect first = alike.get(0);
         return switch (first.shape()) {
             case GENERAL ->
-                "The %s %s to %s%s."
+                "%s %s to %s%s."
                         .formatted(
-                                first.bySetting().size() > 1 ? Finding.MEAN : "figure",
+                                first.bySetting().size() > 1 ? "On average, the figure" : "The figure",
                                 first.overall().verb(),
                                 figures(alike, ""),
                                 isClear(first) ? "" : ", but that may be chance");

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -108,13 +109,12 @@ record LimitSentences(
                         + (settings.size() > 1 ? " " + where : ""));
             }
         });
-        String subject = cost.isPresent()
-                ? "Choose "
-                : Amounts.capitalized(theLimits()) + (limits.size() > 1 ? " hold " : " holds ");
-        String sentence = clauses.size() > MAX_CLAUSES
-                ? (cost.isPresent() ? "The " + kind() + " to choose" : "The range within " + theLimits())
-                        + " depends on the setting."
-                : subject + (clauses.size() == 2 ? String.join(", and ", clauses) : Enumeration.and(clauses)) + ".";
+        boolean namesEachSetting = clauses.size() <= MAX_CLAUSES
+                && byAnswer.values().stream()
+                                .filter(own -> Contest.name(own, settings).isEmpty())
+                                .count()
+                        <= 1;
+        String sentence = namesEachSetting ? listing(clauses) : summary(byAnswer.keySet());
         if (hasGaps) {
             sentence += " No %s meets %s %s."
                     .formatted(
@@ -136,6 +136,27 @@ record LimitSentences(
                 map,
                 true,
                 settings.stream().flatMap(this::undecided).toList());
+    }
+
+    private String listing(List<String> clauses) {
+        String subject = cost.isPresent()
+                ? "Choose "
+                : Amounts.capitalized(theLimits()) + (limits.size() > 1 ? " hold " : " holds ");
+        return subject + (clauses.size() == 2 ? String.join(", and ", clauses) : Enumeration.and(clauses)) + ".";
+    }
+
+    /** For answers that only the map can assign to their settings. */
+    private String summary(Set<List<Integer>> answers) {
+        if (cost.isEmpty()) {
+            return "The range within " + theLimits() + " depends on the setting.";
+        }
+        List<String> values = answers.stream()
+                .flatMap(List::stream)
+                .sorted()
+                .map(value -> shortWords(List.of(value)))
+                .toList();
+        return "Choose %s%s, depending on the setting."
+                .formatted(axis.isNumeric() ? axis.name() + " " : "", Enumeration.or(values));
     }
 
     /** The value to choose, or all values that meet the limits; empty if none does. */
@@ -201,8 +222,11 @@ record LimitSentences(
         String figure = settings.size() > 1
                 ? ""
                 : ": " + Amounts.of(metric, passing(settings.get(0)).get(0).mean(metric));
-        String reason = "Of the %ss that meet %s, %s has the %s%s."
-                .formatted(values, theLimits(), differs ? "each" : "it", Amounts.best(metric), figure);
+        String reason = differs
+                ? "In each setting, that is the %s with the %s among those that meet %s."
+                        .formatted(values, Amounts.best(metric), theLimits())
+                : "Of the %ss that meet %s, it has the %s%s."
+                        .formatted(values, theLimits(), Amounts.best(metric), figure);
         Optional<Integer> everywhere = passing(settings.get(0)).stream()
                 .map(Alternative::index)
                 .filter(value ->

@@ -88,8 +88,9 @@ record RankingSentences(Comparison comparison, String scope, List<Standing> stan
     private Statement statement(Reversal reversal) {
         Gap one = reversal.one();
         Gap other = reversal.other();
-        String clause = "the winner changes with %s: %s has the %s%s (%s for %s), and %s%s (%s)."
+        String clause = "the winner %s with %s: %s has the %s%s (%s for %s), and %s%s (%s)."
                 .formatted(
+                        reversal.weaker().isClear() ? "changes" : "may change",
                         Enumeration.and(
                                 reversal.axes().stream().map(Dimension::noun).toList()),
                         name(one.from()),

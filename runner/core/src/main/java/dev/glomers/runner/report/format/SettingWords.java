@@ -28,18 +28,19 @@ public final class SettingWords {
     /** Faults have the names that tables and experiments give them. */
     public static Place place(String parameter, List<String> values) {
         if (parameter.equals(Axes.NEMESIS)) {
-            return values.equals(List.of(Axes.NONE))
-                    ? new Place("without", "faults")
-                    : new Place(
-                            "under",
-                            anyOf(values.stream()
-                                    .map(value -> label(parameter, value))
-                                    .toList()));
+            List<String> faults = values.stream()
+                    .filter(value -> !value.equals(Axes.NONE))
+                    .map(value -> label(parameter, value))
+                    .toList();
+            if (faults.size() == values.size()) {
+                return new Place("under", Enumeration.or(faults));
+            }
+            return new Place("without", faults.isEmpty() ? "faults" : "faults or under " + Enumeration.or(faults));
         }
         List<String> sorted = Axes.areNumbers(values)
                 ? values.stream().sorted(comparingDouble(Axes::number)).toList()
                 : values;
-        return new Place("with", SafeText.visible(withUnit(parameter, anyOf(sorted))));
+        return new Place("with", SafeText.visible(withUnit(parameter, Enumeration.or(sorted))));
     }
 
     /** {@code for star with 5 nodes and 10 ms of latency under slow}. */
@@ -50,11 +51,6 @@ public final class SettingWords {
                         + Enumeration.and(
                                 alike.getValue().stream().map(Place::words).toList()))
                 .collect(joining(" "));
-    }
-
-    private static String anyOf(List<String> items) {
-        int last = items.size() - 1;
-        return last == 0 ? items.get(0) : String.join(", ", items.subList(0, last)) + " or " + items.get(last);
     }
 
     /** One value or a list of values, with as much of the parameter's name as a label needs: {@code 3 or 5 nodes}. */

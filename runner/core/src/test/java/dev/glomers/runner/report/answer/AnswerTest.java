@@ -576,6 +576,37 @@ final class AnswerTest {
     }
 
     @Test
+    void choicesThatOnlyTheMapCanPlaceAreListedWithoutCountsOfSettings() {
+        for (int nodes : List.of(0, 1)) {
+            for (int latency : List.of(0, 1)) {
+                int delay = nodes == latency ? 0 : 300;
+                String setting = "node-count=" + (3 + nodes) + " latency=" + (10 + latency) + " batch=";
+                List.of(150, 350).forEach(batch -> addLimited("star", setting + batch, 4200.0 / batch, batch + delay));
+            }
+        }
+        choose("batch", Metric.MSGS_PER_OP);
+
+        assertEquals(
+                "Choose batch 150 or 350, depending on the setting.", choice().sentence());
+        assertTrue(choice().map().isPresent());
+    }
+
+    @Test
+    void aFaultThatAffectedNoMessageIsNotCalledHarmless() {
+        addSteady("star", "nemesis=none", 4);
+        addSteady("star", "nemesis=partition", 4);
+        lastRepeats().forEach(test -> test.hitBy("partition", 0));
+        addSteady("star", "nemesis=loss", 4);
+        lastRepeats().forEach(test -> test.hitBy("loss", 7));
+        choose("nemesis", Metric.MSGS_PER_OP);
+
+        assertSentences(
+                "Under loss, the number of messages per operation stays about the same (4).",
+                "No message was affected by partition, so the tests do not show its effect on the number of"
+                        + " messages per operation.");
+    }
+
+    @Test
     void aValueThatFailsInOneSettingIsChosenInNoneAndItsFailureLeads() {
         for (String fault : List.of("none", "kill")) {
             addLimited("safe", "nemesis=" + fault, 4, 100);
