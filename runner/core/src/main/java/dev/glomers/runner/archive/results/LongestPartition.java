@@ -27,8 +27,12 @@ final class LongestPartition {
 
     private LongestPartition() {}
 
-    /** The longest cut; zero if there was none. */
-    static Duration of(History history) {
+    /**
+     * The longest cut; zero if there was none.
+     *
+     * @param peers the nodes that serve clients. If partitions cut only their links, those that no partition names are bridges.
+     */
+    static Duration of(History history, List<String> peers) {
         List<Op> changes =
                 history.ops().stream().filter(ActiveFaults::isOfPartition).toList();
         LongestPartition cut = new LongestPartition();
@@ -36,6 +40,9 @@ final class LongestPartition {
             cut.nodes.add(receiver);
             cut.nodes.addAll(senders);
         }));
+        if (!changes.isEmpty() && peers.containsAll(cut.nodes)) {
+            cut.nodes.addAll(peers);
+        }
         for (int i = 0; i < changes.size(); i++) {
             Op op = changes.get(i);
             cut.faults.apply(op);

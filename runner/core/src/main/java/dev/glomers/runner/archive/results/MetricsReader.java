@@ -140,7 +140,7 @@ final class MetricsReader {
     /** Adds the metrics that need only the history. Quantiles of latencies use the nearest rank. */
     void addHistory(Scene scene) {
         History history = scene.history();
-        put(Metric.LONGEST_CUT, LongestPartition.of(history));
+        put(Metric.LONGEST_CUT, LongestPartition.of(history, scene.clients().nodes()));
         LongestGap.of(history).ifPresent(gap -> put(Metric.LONGEST_GAP, gap));
         RecoveryTime.of(scene).ifPresent(recovery -> {
             put(Metric.RECOVERS, recovery.all());

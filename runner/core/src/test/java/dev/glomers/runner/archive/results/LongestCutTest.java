@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.glomers.checkers.history.HistoryFile;
 import java.io.StringReader;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Histories in short: time in ms, f, value. Each op is the nemesis's. */
@@ -17,13 +18,17 @@ final class LongestCutTest {
                     + " \"n3\" #{\"n0\" \"n1\"}, \"n4\" #{\"n1\" \"n2\"}}]";
 
     private static long cutMs(String... lines) {
+        return cutMs(List.of(), lines);
+    }
+
+    private static long cutMs(List<String> peers, String... lines) {
         StringBuilder history = new StringBuilder();
         for (int i = 0; i < lines.length; i++) {
             String[] parts = lines[i].split(" ", 3);
             history.append("{:index %d, :time %s000000, :type :info, :process :nemesis, :f :%s, :value %s}%n"
                     .formatted(i, parts[0], parts[1], parts[2]));
         }
-        return LongestPartition.of(HistoryFile.read(new StringReader(history.toString()), "history.edn"))
+        return LongestPartition.of(HistoryFile.read(new StringReader(history.toString()), "history.edn"), peers)
                 .toMillis();
     }
 
@@ -60,6 +65,15 @@ final class LongestCutTest {
     @Test
     void overlappingMajoritiesCutNoPair() {
         assertEquals(0, cutMs("1000 start-partition " + RING, "9000 stop-partition nil"));
+    }
+
+    @Test
+    void aPeerThatKeepsAllItsLinksIsABridgeButANodeOfAnotherServiceIsNot() {
+        String[] lines = {"1000 start-partition " + APART, "9000 stop-partition nil"};
+
+        assertEquals(0, cutMs(List.of("n0", "n1", "n2", "n3"), lines));
+        assertEquals(8000, cutMs(List.of("n0", "n1", "n2"), lines));
+        assertEquals(8000, cutMs(List.of("app-1"), lines));
     }
 
     @Test
