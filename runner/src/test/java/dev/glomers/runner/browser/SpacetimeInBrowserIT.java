@@ -141,6 +141,11 @@ final class SpacetimeInBrowserIT {
         String isAtThreeSeconds =
                 "return Math.abs(rowTimes[Math.round((view.scrollTop + view.clientHeight * ANCHOR - HEAD) / ROW - 0.8)] - 3e9) < 3e8";
         browser.the("#time").sendKeys(Keys.chord(Keys.CONTROL, "a"), "3", Keys.ENTER);
+        assertEquals(true, browser.script("""
+            draw();
+            const pixels = pen.getImageData(1, 0, 1, canvas.height).data;
+            const colourAt = y => "#" + [0, 1, 2].map(part => pixels[4 * y + part].toString(16).padStart(2, "0")).join("");
+            return Array.from({length: canvas.height}, (_, y) => colourAt(y)).includes(colours.value)"""), "a mark at that time");
         assertEquals(true, browser.script(isAtThreeSeconds));
         browser.the("#type option[value='=gossip']").click();
         assertEquals(true, browser.script(isAtThreeSeconds));

@@ -100,6 +100,7 @@ function drawLabels(all) {
     let width = Math.min(Math.max(Math.abs(to.x - from.x), 50) - 14, 2 * seen.pitch, text.length * LETTER);
     for (const other of side > 0 ? inWay(x, x + width, y) : inWay(x - width, x, y)) width = Math.min(width, side > 0 ? other.left - x - 3 : x - other.right - 3);
     labels.push({x, y, side, text, width});
+    if (message.to < 0) labelled.push({left: to.x - 4, right: to.x + 4, y: to.y});
   }
   labels.sort((a, b) => a.y - b.y || a.x - b.x);
   for (let i = 1; i < labels.length; i++) {
@@ -113,5 +114,8 @@ function drawLabels(all) {
       next.width = Math.min(next.width, room - one.width);
     }
   }
-  for (const {x, y, side, text, width} of labels) write(cut(text, width), x, y, colours.ink, side > 0 ? "left" : "right");
+  for (const {x, y, side, text, width} of labels) {
+    write(cut(text, width), x, y, colours.ink, side > 0 ? "left" : "right");
+    labelled.push({left: side > 0 ? x : x - width, right: side > 0 ? x + width : x, y});
+  }
 }

@@ -40,7 +40,9 @@ function drawNumbers() {
 
 /** The positions of the texts of ops. Other labels must not cover them. */
 let taken = [];
-const inWay = (left, right, y) => taken.filter(text => Math.abs(text.y - y) < 11 && text.left < right && text.right > left);
+/** The positions of the labels of messages and of the crosses of lost ones, which the names of faults must not cover either. */
+let labelled = [];
+const inWay = (left, right, y, texts = taken) => texts.filter(text => Math.abs(text.y - y) < 11 && text.left < right && text.right > left);
 
 /** Writes text with an outline, so that it is readable on top of lines. */
 function write(text, x, y, colour, align = "left", ground = colours.paper) {
@@ -71,6 +73,7 @@ function draw() {
   pen.font = "11px system-ui, sans-serif";
   pen.textBaseline = "middle";
   taken = [];
+  labelled = [];
   drawFaults(width, height);
   drawLanes(height);
   for (const op of ops) if (op.shown && placeY(op.to) > 0 && placeY(op.from) < height) drawOp(op);
@@ -81,6 +84,7 @@ function draw() {
   drawFaultNames(width, height);
   drawWords();
   drawTimes(height);
+  drawAskedTime(width);
   drawHeads(width);
 }
 
@@ -102,7 +106,7 @@ function drawFaultNames(width, height) {
   for (const fault of faults) {
     const text = cut(`${fault.name} ${fault.text}`, width - LEFT - 12), end = placeY(fault.to);
     let y = Math.max(placeY(fault.from), HEAD + 10);
-    while (y < end - LINE && inWay(LEFT, LEFT + 12 + text.length * LETTER, y).length) y += LINE;
+    while (y < end - LINE && inWay(LEFT, LEFT + 12 + text.length * LETTER, y, [...taken, ...labelled]).length) y += LINE / 2;
     if (rowHeight > 12 && y < height && end > y) write(text, LEFT + 6, y, colours.ink);
   }
 }
@@ -253,6 +257,19 @@ function drawTimes(height) {
       latest = rowTimes[row];
     }
   }
+}
+
+/** The time to which the reader has gone last, or null. */
+let askedTime = null;
+
+/** Draws a line between the events before that time and those after it. */
+function drawAskedTime(width) {
+  if (askedTime === null) return;
+  const y = rowY(rowTimes.findLastIndex(time => time < askedTime) + 0.5);
+  pen.fillStyle = colours.value;
+  pen.fillRect(0, y - 1, width, 2);
+  pen.fillRect(0, y - 8, LEFT - 5, 16);
+  write(seconds(askedTime), LEFT - 10, y, colours.paper, "right", colours.value);
 }
 
 function drawHeads(width) {

@@ -76,7 +76,9 @@ timeField.onchange = () => {
   if (!(asked >= 0)) return setMoment(moment);
   // The few events of one value are hardly ever at the time that somebody asks for.
   if (only) clear();
-  goToTime(Math.min(asked * 1e9, times.at(-1) ?? 0));
+  askedTime = Math.min(asked * 1e9, times.at(-1) ?? 0);
+  goToTime(askedTime);
+  redraw();
   remember();
 };
 for (const field of Object.values(filters)) {
