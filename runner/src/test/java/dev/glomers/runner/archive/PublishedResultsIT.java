@@ -149,6 +149,15 @@ final class PublishedResultsIT {
     }
 
     @Test
+    void theirIndexSaysThatTheRunsOfTheUserAreElsewhere() throws IOException {
+        String page = Files.readString(RESULTS.resolve(INDEX));
+
+        assertTrue(page.contains("<h1>" + runs().size() + " published runs</h1>"));
+        assertTrue(page.contains("Your own are in results/index.html."));
+        assertFalse(page.contains("all runs<"));
+    }
+
+    @Test
     void theirIndexBeginsWithTheMatrixAndItsAnswer() throws IOException {
         List<String> parts =
                 List.of(Files.readString(RESULTS.resolve(INDEX)).split("<section class=\"experiment\"", -1));
