@@ -118,11 +118,24 @@
 </section>
 @endif
 
+!{var replays = RerunCommands.of(page.cell(), manifest, page.run().directory());}
+@if(!replays.isEmpty())
+<section id="again">
+<h2>Run it again</h2>
+@if(cell.replay() != null)
+<p class="${cell.replay().isReproduced() ? "quiet" : "trouble"}">${SafeText.visible(cell.replay().inWords())}</p>
+@endif
+@template.rerun(ways = replays, seeds = RerunCommands.aboutSeeds(manifest, cell))
+</section>
+@endif
+
 !{var hints = FailureHints.of(page.cell(), page.run().directory());}
 @if(!hints.isEmpty())
 <section id="inside">
 <h2>Look into the failure</h2>
+@if(replays.isEmpty())
 <p class="quiet">${TestHints.whereToRun()}</p>
+@endif
 @for(FailureHints.Hint hint : hints)
 <h3>${hint.purpose()}</h3>
 <pre class="command">${hint.command()}</pre>
@@ -166,6 +179,9 @@ $unsafe{Chart.shapes()}
 </tbody>
 </table>
 </div>
+@endif
+@if(page.keptAllRoutes())
+<p>The partitions cut direct links, but all nodes could still reach each other through other nodes.</p>
 @endif
 </section>
 @endif
@@ -233,17 +249,6 @@ $unsafe{Chart.shapes()}
 </section>
 @endif
 
-!{var replays = RerunCommands.of(page.cell(), manifest, page.run().directory());}
-@if(!replays.isEmpty())
-<section id="again">
-<h2>Run it again</h2>
-@if(cell.replay() != null)
-<p class="${cell.replay().isReproduced() ? "quiet" : "trouble"}">${SafeText.visible(cell.replay().inWords())}</p>
-@endif
-@template.rerun(ways = replays)
-</section>
-@endif
-
 <section id="files">
 <h2>Files</h2>
 <ul>
@@ -272,7 +277,7 @@ $unsafe{Chart.shapes()}
 @if(cell.maelstromVerdict() != null)
 <div><dt>Maelstrom's verdict</dt><dd>${cell.maelstromVerdict().label()}</dd></div>
 @endif
-<div><dt>seed</dt><dd>${cell.seed() == null ? "–" : cell.seed().toString()}</dd></div>
+<div><dt>the test's seed</dt><dd>${cell.seed() == null ? "–" : cell.seed().toString()}</dd></div>
 <div><dt>exit code</dt><dd>${cell.exitCode() == null ? "–" : cell.exitCode().toString()}</dd></div>
 <div><dt>started</dt><dd>${cell.knownStart().map(time -> time.truncatedTo(java.time.temporal.ChronoUnit.SECONDS).toString()).orElse("–")}</dd></div>
 <div><dt>took</dt><dd>${cell.measuredDuration().map(Numbers::duration).orElse("–")}</dd></div>

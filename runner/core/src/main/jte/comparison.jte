@@ -17,7 +17,7 @@
 </div>
 @endif
 @for(Finding finding : answer.findings())
-<div id="${page.anchor(finding)}">
+<div id="${page.anchor(finding)}" data-csv-name="${Page.csvName(finding)}">
 @template.finding(finding = finding, addresses = page.addresses())
 </div>
 @endfor

@@ -73,7 +73,7 @@
 <p class="quiet">${TestHints.whereToRun()}</p>
 @for(var command : find.commands().entrySet())
 <p class="quiet">${command.getKey()}</p>
-<pre>${command.getValue()}</pre>
+<pre class="command">${command.getValue()}</pre>
 @endfor
 </details>
 @if(small != null && !small.test().isEmpty())

@@ -3,6 +3,7 @@
 @import dev.glomers.runner.report.format.CheckedExpectation
 @import dev.glomers.runner.report.NodePage
 @import dev.glomers.runner.report.command.FailureHints
+@import dev.glomers.runner.report.command.RerunCommands
 @import dev.glomers.runner.archive.RunManifest
 @import dev.glomers.runner.support.statistics.PassRate
 @import dev.glomers.runner.archive.EngineNames
@@ -56,9 +57,9 @@
 <summary>Run it again</summary>
 @for(FailureHints.Hint hint : FailureHints.of(part.cell(), page.run().directory()))
 <p class="quiet">${hint.purpose()}.</p>
-<pre>${hint.command()}</pre>
+<pre class="command">${hint.command()}</pre>
 @endfor
-@template.rerun(ways = page.replays(part))
+@template.rerun(ways = page.replays(part), seeds = RerunCommands.aboutSeeds(page.run().manifest(), part.cell()))
 </details>
 @endif
 </section>

@@ -31,6 +31,9 @@ $unsafe{Chart.shapes()}
 <p class="headline"><b class="sign ${page.answer().mark().label()}">${page.answer().mark().sign()}</b> ${page.answer().headline()}</p>
 <nav aria-label="parts of the report"><a href="#tests">All tests</a> <a href="../../index.html#of-${manifest.experiment()}">History</a> <a href="cells.csv">cells.csv</a>@if(!page.effects().isEmpty()) <a href="effects.csv">effects.csv</a>@endif</nav>
 </div>
+@for(String annotation : ProvenanceLines.annotations(manifest.provenance()))
+<p class="remark note">${annotation}</p>
+@endfor
 <p class="setup quiet">${page.setup()}</p>
 @if(!page.faultCaveat().isEmpty())
 <p class="remark">${page.faultCaveat()}</p>

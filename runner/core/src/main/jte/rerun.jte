@@ -2,11 +2,15 @@
 @import dev.glomers.runner.report.command.TestHints
 @import java.util.List
 @param List<RerunCommands> ways
+@param String seeds
 !{RerunCommands first = ways.get(0);}
 <p class="quiet">${TestHints.whereToRun()}</p>
 <pre class="command">${first.glomers()}</pre>
 @if(!first.note().isEmpty())
 <p class="quiet">${first.note()}</p>
+@endif
+@if(!seeds.isEmpty())
+<p class="quiet">${seeds}</p>
 @endif
 @if(ways.size() > 1 || !first.harness().isEmpty())
 <details class="other-ways">

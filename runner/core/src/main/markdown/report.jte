@@ -24,6 +24,10 @@
 
 **${page.answer().mark().sign()} ${page.answer().headline()}**@for(String sentence : page.answer().sentences()) ${sentence}@endfor
 
+@if(!ProvenanceLines.annotations(manifest.provenance()).isEmpty())
+${String.join(". ", ProvenanceLines.annotations(manifest.provenance()))}
+
+@endif
 !{String setup = (page.setup() + ". " + page.faultCaveat()).strip();}
 @if(page.answers().isEmpty())
 ${setup}

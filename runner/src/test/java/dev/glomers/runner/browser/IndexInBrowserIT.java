@@ -40,6 +40,10 @@ final class IndexInBrowserIT {
                     List.of("glomers compare %s %s-2 --results '%s/' --output compare.html"
                             .formatted(OLDER, OLDER, archive.folder())),
                     browser.texts("#picked pre"));
+            assertTrue(browser.the(".answer").getText().contains("glomers serve"));
+            assertEquals(true, browser.script("""
+                const words = [...document.querySelectorAll("#picked pre span")];
+                return words.length > 4 && words.every(word => word.getClientRects().length === 1)"""));
             browser.picture("index-selected");
 
             browser.open(server.address(), 1280);

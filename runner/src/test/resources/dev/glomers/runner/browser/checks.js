@@ -48,7 +48,10 @@ const unnamed = () => all(".panels, svg[role=img], button, select, input")
 
 function wrongTheme() {
   const paper = getComputedStyle(document.body).backgroundColor;
-  return paper === "rgb(13, 17, 23)" ? [] : [`The theme is not dark, but ${paper}.`];
+  return [
+    ...paper === "rgb(13, 17, 23)" ? [] : [`The theme is not dark, but ${paper}.`],
+    ...all("iframe").filter(frame => new URL(frame.src).searchParams.get("theme") !== "dark").map(frame => `This frame has no theme: ${frame.src}`),
+  ];
 }
 
 /** The rows of the files that the buttons in this part save. */

@@ -18,7 +18,7 @@ public enum Assets {
             "run commands detail sorting nodes filter table charts plot view explorer marks report"),
     CELL("report charts", "charts commands cell"),
     NODE("report node", "commands node"),
-    HUNT("report hunt", ""),
+    HUNT("report hunt", "commands hunt"),
     COMPARISON("charts compare", "charts comparison"),
     DIRECTORY("report", ""),
     INDEX("report charts sidebyside explorer index", "commands plot view explorer history pick");

@@ -14,9 +14,11 @@ import dev.glomers.runner.archive.CellDirectory;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.IfReadable;
+import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.NodeStorage;
 import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.PackedCells;
+import dev.glomers.runner.archive.PartitionShape;
 import dev.glomers.runner.archive.Reuse;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.report.analysis.Variation;
@@ -32,6 +34,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -174,6 +177,13 @@ public record CellPage(
     /** False in the archives of versions that did not record which nodes a fault hit. */
     public boolean knowsVictims() {
         return detail.impacts().stream().anyMatch(impact -> !impact.nodes().isEmpty());
+    }
+
+    /** Whether partitions cut links, but left a route between all nodes. */
+    public boolean keptAllRoutes() {
+        return Objects.equals(cell.metric(Metric.LONGEST_CUT), 0.0)
+                && detail.impacts().stream()
+                        .anyMatch(impact -> impact.shape() != null && impact.shape() != PartitionShape.NO_CUT);
     }
 
     public List<String> warnings() {

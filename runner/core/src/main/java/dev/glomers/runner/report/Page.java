@@ -85,6 +85,12 @@ public record Page(
         return "finding-" + key(finding);
     }
 
+    /** The name under which a reader saves the figures of a finding, without its ending. */
+    public static String csvName(Finding finding) {
+        String name = finding.summary().name();
+        return (name.isEmpty() ? "" : name + "-") + finding.metric().label();
+    }
+
     public String anchorOfChoice(Answer withChoice) {
         return "choice-" + number(withChoice.name());
     }

@@ -81,6 +81,7 @@ record PageData(Variation variation, CellAddresses addresses, int longestText, M
                 Arrays.stream(CellStatus.values()).map(CellStatus::label).toList());
         tree.put("cells", columns(parameters, metrics));
         tree.put("whereToRun", TestHints.whereToRun());
+        tree.put("aboutSeeds", RerunCommands.aboutSeeds(variation.run().manifest()));
         tree.put("words", words.keySet());
         return tree;
     }

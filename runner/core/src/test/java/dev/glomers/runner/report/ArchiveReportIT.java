@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.runner.archive.Annotation;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;
@@ -294,7 +295,7 @@ final class ArchiveReportIT {
         String page = page();
 
         assertTrue(page.indexOf("worse: b fails since here") < page.indexOf("worse: a, messages"), page);
-        assertTrue(page.contains("<summary>and 2 more steps, with 2 new failures</summary>"), page);
+        assertTrue(page.contains("<summary>and 2 more changes, with 2 new failures</summary>"), page);
         assertTrue(page.contains("worse: d fails since here"), page);
     }
 
@@ -317,6 +318,21 @@ final class ArchiveReportIT {
 
         assertTrue(page().contains("<span class=\"note\">Keep &lt;this&gt;.</span>"), page());
         assertFalse(page().contains(".md\""));
+    }
+
+    @Test
+    void aLabelAndANoteAreAtTheTopOfTheReportAndBesideTheChangesOfTheRun() throws IOException {
+        run("trial", "?", 1, "a");
+        Path run = run("trial", "?", 90, "a");
+        Annotation.write(run, Map.of(Annotation.LABEL, "no-timer", Annotation.NOTE, "Keep <this>."));
+
+        String report = Files.readString(Reports.write(Archive.read(run)));
+
+        String top = report.substring(report.indexOf("<h1>"), report.indexOf("</section>"));
+        assertTrue(top.contains(">Label: no-timer<") && top.contains(">Note: Keep &lt;this&gt;.<"), top);
+        assertTrue(Files.readString(run.resolve("report.md")).contains("\n\nLabel: no-timer. Note: Keep \\<this\\>.\n\n"));
+        String changes = page().split("<div class=\"changes\">", -1)[1].split("</div>", -1)[0];
+        assertTrue(changes.contains("no-timer") && changes.contains("Note: Keep &lt;this&gt;."), changes);
     }
 
     @Test
@@ -424,12 +440,12 @@ final class ArchiveReportIT {
 
     @ParameterizedTest
     @CsvSource({"1, 2", "60, 125"})
-    void aStepAnywhereInTheHistoryNamesWhatGotWorseFirstAndTheChangedOption(int step, int runs) throws IOException {
+    void aStepAnywhereInTheHistoryNamesTheChangedOptionAndThenWhatGotWorse(int step, int runs) throws IOException {
         for (int run = 0; run < runs; run++) {
             boolean isBatched = run >= step;
             runOf(SampleCells.cell("a")
                     .seeded(1)
-                    .with(Map.of("flush", isBatched ? "1s" : "100ms"))
+                    .with(Map.of("latency", isBatched ? "150" : "100"))
                     .with(Metric.MSGS_PER_OP, isBatched ? 1 : 40)
                     .with(Metric.STABLE_MAX, isBatched ? 980 : 140));
         }
@@ -442,9 +458,9 @@ final class ArchiveReportIT {
 
         assertEquals(
                 List.of(
+                        "changed: latency 100 ms → 150 ms",
                         "maybe worse: a, maximum stable latency 140 → 980 ms (7 ×)",
-                        "maybe better: a, messages per operation 40 → 1 (0.025 ×)",
-                        "changed: flush 100ms → 1s"),
+                        "maybe better: a, messages per operation 40 → 1 (0.025 ×)"),
                 steps);
         assertTrue(page().contains(">20261123T103000Z-" + (step + 1) + ", commit"));
         assertTrue(trends().get(0).startsWith("140, "), "the chart opens on what got worse");

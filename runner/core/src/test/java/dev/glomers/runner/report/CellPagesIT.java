@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellStatus;
+import dev.glomers.runner.archive.Metric;
 import dev.glomers.runner.archive.PackedStore;
 import dev.glomers.runner.archive.SampleCells;
 import dev.glomers.runner.archive.SampleDetails;
@@ -119,6 +120,20 @@ final class CellPagesIT {
                 "./glomers run")) {
             assertTrue(page.contains(told), told);
         }
+    }
+
+    @Test
+    void theCommandThatRepeatsATestComesBeforeItsMetricsAndExplainsBothSeeds() throws IOException {
+        SampleCells cell = SampleCells.cell("a").with(Map.of("workload", "echo")).seeded(9).with(Metric.MSGS_PER_OP, 2);
+        Path run = reported(SampleRuns.write(archive(), "trial", "?", List.of(cell), 1));
+
+        String page = page(run, "a");
+
+        String aboveMetrics = page.substring(0, page.indexOf("<h2>Metrics</h2>"));
+        long seed = Archive.manifest(run).seed();
+        assertTrue(aboveMetrics.contains("--seed " + seed + " --fresh"), page);
+        assertTrue(aboveMetrics.contains("the seed of the whole run, which is " + seed + "."), page);
+        assertTrue(page.contains("<dt>the test's seed</dt><dd>9</dd>"), page);
     }
 
     @Test

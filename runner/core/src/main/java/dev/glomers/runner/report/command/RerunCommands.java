@@ -128,6 +128,19 @@ public record RerunCommands(String engine, String note, String glomers, String h
         return start.wasOnSimulator() ? "bench" : manifest.engine();
     }
 
+    /** Explains why the commands of a test name two seeds. Empty if they do not. */
+    public static String aboutSeeds(RunManifest manifest, CellRecord cell) {
+        return cell.seed() == null ? "" : aboutSeeds(manifest);
+    }
+
+    /** The same for all tests of a run that have a seed. */
+    public static String aboutSeeds(RunManifest manifest) {
+        return manifest.seed() == 0
+                ? ""
+                : "glomers run takes the seed of the whole run, which is " + manifest.seed() + ". Each test derives its own seed"
+                        + " from it, unless the experiment sets one. The diagram and glomers test use the test's seed.";
+    }
+
     /** Where the commands run the test, as a heading. */
     public String title() {
         return switch (engine) {

@@ -38,8 +38,9 @@ public final class TestHints {
 
     /** Says where the commands of a page work. */
     public static String whereToRun() {
-        return "Run the commands in the directory " + Objects.requireNonNullElse(here().getFileName(), here())
-                + ", or in your copy of it, with these results at the same path.";
+        return "Run the commands where Glomers was started, in the directory named \""
+                + Objects.requireNonNullElse(here().getFileName(), here())
+                + "\". A copy of that directory also works, if it has these results at the same path.";
     }
 
     /** Adapts a command to the shell that has started Glomers, whose PATH may have no {@code glomers}, or another one. */

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** Describes for people where a run came from: the versions of the nodes and of Glomers, and the machine. */
 public final class ProvenanceLines {
@@ -85,6 +86,14 @@ public final class ProvenanceLines {
     public static String label(SortedMap<String, String> provenance) {
         String label = Annotation.LABEL.in(provenance);
         return label.isEmpty() ? "" : '"' + label + '"';
+    }
+
+    /** The label and the note that the run has, as in {@code Label: chosen}. */
+    public static List<String> annotations(SortedMap<String, String> provenance) {
+        return Stream.of(Annotation.values())
+                .filter(annotation -> !annotation.in(provenance).isEmpty())
+                .map(annotation -> (annotation == Annotation.LABEL ? "Label: " : "Note: ") + annotation.in(provenance))
+                .toList();
     }
 
     public static String command(RunManifest manifest) {

@@ -11,6 +11,7 @@ import dev.glomers.runner.archive.CellRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Names the values of a matrix in sentences and charts. */
 public final class SettingWords {
@@ -100,12 +101,20 @@ public final class SettingWords {
         return SafeText.visible(from + " to " + to + timeUnit(parameter));
     }
 
+    /** {@code latency 100 ms → 150 ms}. */
+    public static String change(String parameter, String before, String after) {
+        String unit = TestOption.of(parameter).equals(Optional.of(TestOption.RATE)) ? "/s" : timeUnit(parameter);
+        return Stream.of(before, after)
+                .map(value -> Axes.areNumbers(List.of(value)) ? value + unit : value)
+                .collect(joining(" → ", parameter + " ", ""));
+    }
+
     /** The unit of an option whose values are times, after a blank. */
     private static String timeUnit(String parameter) {
         return TestOption.of(parameter)
                 .map(option -> switch (option) {
-                    case LATENCY -> " ms";
-                    case NEMESIS_INTERVAL, TIME_LIMIT -> " s";
+                    case LATENCY, SYNC_DELAY, JITTER, STALL -> " ms";
+                    case NEMESIS_INTERVAL, STALL_INTERVAL, TIME_LIMIT -> " s";
                     default -> "";
                 })
                 .orElse("");

@@ -18,6 +18,7 @@ import dev.glomers.runner.report.effects.Sample;
 import dev.glomers.runner.report.format.Axes;
 import dev.glomers.runner.report.format.ProvenanceLines;
 import dev.glomers.runner.report.format.SafeText;
+import dev.glomers.runner.report.format.SettingWords;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -159,7 +160,7 @@ public record History(List<Entry> runs) {
                 .toList();
     }
 
-    /** The parameters of a configuration that differ between two runs, as in {@code rate 100 → 50}. */
+    /** The parameters of a configuration that differ between two runs, as in {@code latency 100 ms → 150 ms}. */
     List<String> changedOptions(String configuration, int previous, int run) {
         CellRecord before = runs.get(previous).repeats(configuration).get(0);
         CellRecord after = runs.get(run).repeats(configuration).get(0);
@@ -167,7 +168,7 @@ public record History(List<Entry> runs) {
                 .flatMap(cell -> cell.parameters().keySet().stream())
                 .distinct()
                 .filter(name -> !CellGroup.REPETITION.contains(name) && Axes.varies(List.of(before, after), name))
-                .map(name -> name + " " + Axes.value(before, name) + " → " + Axes.value(after, name))
+                .map(name -> SettingWords.change(name, Axes.value(before, name), Axes.value(after, name)))
                 .toList();
     }
 

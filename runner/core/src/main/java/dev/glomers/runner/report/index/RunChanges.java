@@ -54,18 +54,18 @@ public record RunChanges(int run, List<RunStep> steps) {
         return steps.stream().filter(step -> !leading.contains(step)).toList();
     }
 
-    /** {@code and 30 more steps, with 4 new failures}. */
+    /** {@code and 30 more changes, with 4 new failures}. */
     public String summaryOfOthers() {
         return summary(others());
     }
 
     private static String summary(List<RunStep> steps) {
         long failures = steps.stream().filter(RunStep::isNewFailure).count();
-        return "and " + Plural.of(steps.size(), "more step")
+        return "and " + Plural.of(steps.size(), "more change")
                 + (failures == 0 ? "" : ", with " + Plural.of(failures, "new failure"));
     }
 
-    /** {@code changed: rate 100 → 50}; empty if the run has changed no option. */
+    /** {@code changed: latency 100 ms → 150 ms}; empty if the run has changed no option. */
     public Optional<String> options() {
         List<String> options = steps.stream()
                 .flatMap(step -> step.options().stream())
@@ -76,13 +76,13 @@ public record RunChanges(int run, List<RunStep> steps) {
                 : Optional.of(SafeText.at("changed: " + Enumeration.some(options, 5), 300));
     }
 
-    /** For a terminal: at most so many of the leading steps, the number of the others, and the options. */
+    /** For a terminal: the options, which are the likely cause, at most so many of the leading steps, and the number of the others. */
     public List<String> lines(int maxSteps) {
         List<RunStep> shown = leading().stream().limit(maxSteps).toList();
         List<RunStep> hidden =
                 steps.stream().filter(step -> !shown.contains(step)).toList();
         Stream<String> more = hidden.isEmpty() ? Stream.empty() : Stream.of(summary(hidden));
-        return Stream.of(shown.stream().map(RunStep::text), more, options().stream())
+        return Stream.of(options().stream(), shown.stream().map(RunStep::text), more)
                 .flatMap(lines -> lines)
                 .toList();
     }

@@ -16,7 +16,7 @@ import java.util.Optional;
  *
  * @param run its index in the {@link History}
  * @param change empty for a step of the pass rate
- * @param options the parameters that differ from the run before, as in {@code rate 100 → 50}
+ * @param options the parameters that differ from the run before, as in {@code latency 100 ms → 150 ms}
  */
 public record RunStep(
         int run,

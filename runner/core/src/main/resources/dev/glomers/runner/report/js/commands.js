@@ -1,4 +1,4 @@
-// Buttons that copy.
+// Gives each command a button that copies it, and keeps its words whole.
 
 async function copy(button, text) {
   const before = button.textContent;
@@ -10,6 +10,8 @@ function startCommands(root = document) {
   for (const command of root.querySelectorAll("pre.command")) {
     const text = command.textContent;
     const button = element("button", {type: "button", "aria-label": "copy this command", onclick: () => copy(button, text)}, "copy");
+    // A browser would also break a line after each hyphen of a flag.
+    command.replaceChildren(...text.split(/(\s+)/).map(part => part.trim() ? element("span", {}, part) : part));
     command.before(element("div", {class: "copied"}, button));
     command.previousSibling.append(command);
   }

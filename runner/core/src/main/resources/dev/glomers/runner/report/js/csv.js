@@ -1,5 +1,6 @@
 // Gives each table and each panel of a chart a button that saves it as CSV. A cell gives its data-value, or else its text without signs
 // and separators of thousands. The attribute data-csv of a table names the file, or turns the button off if it is empty.
+// Without it, the name is the data-csv-name or the id of the part around the table.
 
 const FORMULA = /^\s*[=+\-@|%]/;
 const PLAIN_NUMBER = /^-?\d+(\.\d+)?(e[+-]?\d+)?$/i;
@@ -52,8 +53,8 @@ function rowsOfPanel({content}) {
 }
 
 function csvButton(source, rows) {
-  const save = () => saveFile(`${source.dataset.csv ?? source.closest("[id]")?.id ?? "table"}.csv`, "text/csv",
-    rows().map(row => `${row.map(csvField).join(",")}\r\n`).join(""));
+  const name = () => source.dataset.csv ?? source.closest("[data-csv-name]")?.dataset.csvName ?? source.closest("[id]")?.id ?? "table";
+  const save = () => saveFile(`${name()}.csv`, "text/csv", rows().map(row => `${row.map(csvField).join(",")}\r\n`).join(""));
   return element("button", {type: "button", class: "csv", onclick: save}, "Save as CSV");
 }
 

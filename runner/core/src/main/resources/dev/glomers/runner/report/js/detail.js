@@ -39,7 +39,7 @@ function fileLinks(cell) {
 
 function replayHint(cell) {
   const why = "A large run keeps no pictures of tests that pass. glomers serve shows the charts, and this command makes all files again:";
-  return run.cells.replay[cell] ? [element("p", {class: "quiet"}, why), element("pre", {}, run.cells.replay[cell])] : [];
+  return run.cells.replay[cell] ? [element("p", {class: "quiet"}, why), element("pre", {class: "command"}, run.cells.replay[cell])] : [];
 }
 
 function rerunCommands(cell) {
@@ -47,6 +47,7 @@ function rerunCommands(cell) {
   if (!graded) return [];
   return [
     element("h3", {}, "Run it again"), element("p", {class: "quiet"}, run.whereToRun), element("pre", {class: "command"}, graded),
+    ...(run.aboutSeeds && run.cells.seed[cell] !== null ? [element("p", {class: "quiet"}, run.aboutSeeds)] : []),
     ...(alone ? [element("p", {class: "quiet"}, "Without grading or archiving it:"), element("pre", {class: "command"}, alone)] : []),
   ];
 }
@@ -61,7 +62,7 @@ function showDetail(cell) {
   const figures = run.metrics.map((metric, place) => [withUnit(place), shownMetric(cell, place)]).filter(([, text]) => text !== NOTHING);
   const circumstances = [
     ["status", statusOf(cell)], ["engine", word(run.cells.engine[cell])], ["harness", word(run.cells.harness[cell])],
-    ["seed", `${run.cells.seed[cell] ?? NOTHING}`], ["exit code", `${run.cells.exitCode[cell] ?? NOTHING}`],
+    ["the test's seed", `${run.cells.seed[cell] ?? NOTHING}`], ["exit code", `${run.cells.exitCode[cell] ?? NOTHING}`],
     ["took", run.cells.seconds[cell] === null ? NOTHING : `${shown(run.cells.seconds[cell])} s`],
   ];
   dialog.replaceChildren(

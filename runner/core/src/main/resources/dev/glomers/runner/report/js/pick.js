@@ -9,11 +9,12 @@ function comparisonOf(base, run, isServed) {
   }
   const archive = location.protocol === "file:" ? ["--results", decodeURIComponent(new URL(".", location).pathname)] : [];
   const command = ["glomers", "compare", base, run, ...archive, "--output", "compare.html"].map(shellWord).join(" ");
-  return [element("p", {}, "This command compares the two runs:"), element("pre", {class: "command"}, command)];
+  return [element("p", {}, "This command writes the comparison of the two runs to compare.html:"), element("pre", {class: "command"}, command)];
 }
 
 function startPicking() {
   const rows = [...document.querySelectorAll("tr[data-run]")], bar = document.getElementById("picked");
+  const isServed = bar.dataset.served === "true";
   const configurations = new Map(rows.map(row => [row, new Set(row.dataset.configurations.split(" ").filter(Boolean))]));
   const areComparable = (one, other) => one !== other && [...configurations.get(one)].some(each => configurations.get(other).has(each));
   const offered = rows.filter(row => rows.some(other => areComparable(row, other)));
@@ -35,10 +36,12 @@ function startPicking() {
     const [base, run] = picked.map(each => each.dataset.run).sort((one, other) => one.localeCompare(other, "en", {numeric: true}));
     const request = element("p", {}, "Select a second run that has some of the same tests.");
     bar.hidden = picked.length === 0;
-    bar.replaceChildren(...(run ? comparisonOf(base, run, bar.dataset.served === "true") : [request]));
+    bar.replaceChildren(...(run ? comparisonOf(base, run, isServed) : [request]));
     startCommands();
   });
-  document.querySelector(".answer").append(element("p", {class: "quiet"}, "To compare two runs of an experiment, select them below."));
+  const inFile = " This page then gives you a command. If you open it with glomers serve, it shows the comparison in the browser.";
+  const advice = `To compare two runs of an experiment, select them below.${isServed ? "" : inFile}`;
+  document.querySelector(".answer").append(element("p", {class: "quiet"}, advice));
 }
 
 startPicking();

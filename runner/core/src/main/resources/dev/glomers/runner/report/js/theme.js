@@ -1,5 +1,5 @@
 // Light, dark, or as the system has it. Firefox gives each file a storage of its own, and the diagram of messages has none.
-// So a link to another page also carries the choice, as ?theme=dark.
+// So a link to another page or a frame also carries the choice, as ?theme=dark.
 
 const THEMES = ["auto", "light", "dark"];
 const remembered = {
@@ -13,6 +13,15 @@ function showTheme(theme) {
   if (THEMES.includes(theme)) chosenTheme = theme;
   document.documentElement.dataset.theme = chosenTheme ?? "auto";
   document.getElementById("theme").textContent = `theme: ${chosenTheme ?? "auto"}`;
+  if (chosenTheme) document.querySelectorAll("iframe").forEach(passThemeToFrame);
+}
+
+/** A new frame replaces the old one, since a change of its address would be a step for Back. */
+function passThemeToFrame(frame) {
+  const target = new URL(frame.src);
+  if (target.searchParams.get("theme") === chosenTheme) return;
+  target.searchParams.set("theme", chosenTheme);
+  frame.replaceWith(Object.assign(frame.cloneNode(), {src: target.href}));
 }
 
 function chooseTheme(theme) {
