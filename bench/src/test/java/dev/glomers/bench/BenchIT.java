@@ -566,7 +566,8 @@ class BenchIT {
         shape("", real.results(), theirs);
         List<String> found = new ArrayList<>();
         shape("", ours.results(), found);
-        found.removeIf(line -> line.startsWith(" :bench"));
+        // The manual names these additions of the simulator.
+        found.removeIf(line -> line.startsWith(" :bench") || line.startsWith(" :net :propagation-times"));
         // The ids themselves, if any were given out twice.
         theirs.removeIf(line -> line.matches(" :workload :duplicated \\S+ .*"));
         assertEquals(theirs.stream().sorted().toList(), found.stream().sorted().toList());

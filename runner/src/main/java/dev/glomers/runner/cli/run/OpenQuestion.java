@@ -1,5 +1,6 @@
 package dev.glomers.runner.cli.run;
 
+import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
@@ -47,7 +48,7 @@ record OpenQuestion(List<String> growing) {
                     "A shard adds no seeds. To add them, resume the merged run, or give all shards --repeats.");
         }
         int open = undecidedIn(run).size();
-        String rest = open == 0 ? "" : " " + open + (open == 1 ? " is" : " are") + " still undecided.";
+        String rest = open == 0 ? "" : " " + Plural.of(open, "configuration") + (open == 1 ? " is" : " are") + " still undecided.";
         return Optional.of("The answer took " + UntilDecided.seeds(groups) + "." + rest);
     }
 }

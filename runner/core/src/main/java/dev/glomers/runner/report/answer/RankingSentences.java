@@ -35,6 +35,15 @@ record RankingSentences(Comparison comparison, String scope, List<Standing> stan
             return Stream.of(one, other).filter(gap -> gap.alone().isClear()).count();
         }
 
+        /** How far the axes that both settings share are from their first values, such as the absence of faults. */
+        int distanceFromBaseline() {
+            Contest setting = one.settings().get(0);
+            return setting.setting().keySet().stream()
+                    .filter(axis -> !axes().contains(axis))
+                    .mapToInt(setting::indexOn)
+                    .sum();
+        }
+
         List<Dimension> axes() {
             return one.settings().get(0).axesThatDiffer(other.settings().get(0));
         }
@@ -82,6 +91,7 @@ record RankingSentences(Comparison comparison, String scope, List<Standing> stan
                 .max(comparing((Reversal it) -> it.weaker().isClear())
                         .thenComparingInt(it -> -it.axes().size())
                         .thenComparingLong(Reversal::sidesThatAreClearAlone)
+                        .thenComparingInt(it -> -it.distanceFromBaseline())
                         .thenComparing(Reversal::weaker, Gap.BY_SIZE));
     }
 

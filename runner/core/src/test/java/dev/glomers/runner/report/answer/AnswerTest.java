@@ -487,6 +487,7 @@ final class AnswerTest {
         }
 
         assertSays("The winner changes with the node count");
+        assertSays("with 25 nodes without faults");
         assertEquals(
                 List.of("5 nodes: tree | tree", "25 nodes: star | star"),
                 rows(finding().map().orElseThrow()));
