@@ -39,7 +39,7 @@ $unsafe{picture}
 @endif
 <p>${run.unclear()} ${conclusion.advice()}</p>
 @if(!conclusion.command().isEmpty())
-<pre><code>${conclusion.shellCommandFromAnywhere()}</code></pre>
+<pre class="command">${conclusion.shellCommandFromAnywhere()}</pre>
 @endif
 <details>
 <summary>All metrics of each configuration, with links to its tests</summary>

@@ -38,7 +38,7 @@ public record HistoryScreen(Terminal terminal, History history) {
         new TableText(terminal, table).print();
         if (runs.size() < history.runs().size() || configurations.size() < all.size()) {
             terminal.text(
-                    "The table has %s of %s, and %s of %s. All were searched for steps."
+                    "The table has %s of %s, and %s of %s. All were searched for changes."
                             .formatted(
                                     runs.size(),
                                     Plural.of(history.runs().size(), "run"),
@@ -47,7 +47,7 @@ public record HistoryScreen(Terminal terminal, History history) {
                     Terminal.Style.FAINT);
         }
         if (steps.isEmpty()) {
-            terminal.text("No step was found.");
+            terminal.text("No change was found.");
         }
         for (RunChanges changes : RunChanges.of(steps)) {
             terminal.text("Since " + history.runs().get(changes.run()).label() + ":");
@@ -82,7 +82,7 @@ public record HistoryScreen(Terminal terminal, History history) {
                 metrics.stream().map(Numbers::nameWithUnit).toList(),
                 configurations.stream().map(SafeText::visible).toList(),
                 rows,
-                "Means of the repeats. A ratio marks a step."
+                "Means of the repeats. A ratio marks a change."
                         + rows.stream()
                                 .map(AnswerTable.Row::mark)
                                 .filter(mark -> mark != StatusMark.GOOD)
