@@ -29,7 +29,12 @@ public enum Metric {
     STABLE_P99("stable-latency.p99", "99th percentile of stable latency", Unit.MILLIS, true, Use.REPORT, ""),
     STABLE_MAX("stable-latency.max", "maximum stable latency", Unit.MILLIS, true, Use.KEY, ""),
     STABLE_OVER_CUT(
-            "stable-latency.over-cut", "stable latency beyond the longest time without a route", Unit.MILLIS, true, Use.DATA, ""),
+            "stable-latency.over-cut",
+            "stable latency beyond the longest time without a route",
+            Unit.MILLIS,
+            true,
+            Use.DATA,
+            ""),
     OP_P50("op-latency.p50", "median operation latency", Unit.MILLIS, true, Use.KEY, ""),
     OP_P95("op-latency.p95", "95th percentile of operation latency", Unit.MILLIS, true, Use.KEY, ""),
     OP_P99("op-latency.p99", "99th percentile of operation latency", Unit.MILLIS, true, Use.DATA, ""),

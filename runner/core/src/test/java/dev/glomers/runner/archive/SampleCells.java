@@ -1,6 +1,5 @@
 package dev.glomers.runner.archive;
 
-import java.util.Optional;
 import dev.glomers.bench.check.evidence.VerdictBasis;
 import dev.glomers.checkers.text.Warning;
 import dev.glomers.runner.archive.CellRecord.ExpectationResult;
@@ -11,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;

@@ -330,7 +330,8 @@ final class ArchiveReportIT {
 
         String top = report.substring(report.indexOf("<h1>"), report.indexOf("</section>"));
         assertTrue(top.contains(">Label: no-timer<") && top.contains(">Note: Keep &lt;this&gt;.<"), top);
-        assertTrue(Files.readString(run.resolve("report.md")).contains("\n\nLabel: no-timer. Note: Keep \\<this\\>.\n\n"));
+        assertTrue(
+                Files.readString(run.resolve("report.md")).contains("\n\nLabel: no-timer. Note: Keep \\<this\\>.\n\n"));
         String changes = page().split("<div class=\"changes\">", -1)[1].split("</div>", -1)[0];
         assertTrue(changes.contains("no-timer") && changes.contains("Note: Keep &lt;this&gt;."), changes);
     }

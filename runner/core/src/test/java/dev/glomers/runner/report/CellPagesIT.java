@@ -124,7 +124,8 @@ final class CellPagesIT {
 
     @Test
     void theCommandThatRepeatsATestComesBeforeItsMetricsAndExplainsBothSeeds() throws IOException {
-        SampleCells cell = SampleCells.cell("a").with(Map.of("workload", "echo")).seeded(9).with(Metric.MSGS_PER_OP, 2);
+        SampleCells cell =
+                SampleCells.cell("a").with(Map.of("workload", "echo")).seeded(9).with(Metric.MSGS_PER_OP, 2);
         Path run = reported(SampleRuns.write(archive(), "trial", "?", List.of(cell), 1));
 
         String page = page(run, "a");

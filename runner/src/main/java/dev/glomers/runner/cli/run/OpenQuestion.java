@@ -48,7 +48,9 @@ record OpenQuestion(List<String> growing) {
                     "A shard adds no seeds. To add them, resume the merged run, or give all shards --repeats.");
         }
         int open = undecidedIn(run).size();
-        String rest = open == 0 ? "" : " " + Plural.of(open, "configuration") + (open == 1 ? " is" : " are") + " still undecided.";
+        String rest = open == 0
+                ? ""
+                : " " + Plural.of(open, "configuration") + (open == 1 ? " is" : " are") + " still undecided.";
         return Optional.of("The answer took " + UntilDecided.seeds(groups) + "." + rest);
     }
 }

@@ -1,11 +1,11 @@
 package dev.glomers.runner.report.answer;
 
-import dev.glomers.runner.archive.CellRecord;
-import dev.glomers.bench.check.evidence.VerdictBasis.FaultCount;
 import static java.util.Comparator.comparing;
 
+import dev.glomers.bench.check.evidence.VerdictBasis.FaultCount;
 import dev.glomers.bench.support.Enumeration;
 import dev.glomers.runner.archive.CellGroup;
+import dev.glomers.runner.archive.CellRecord;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +13,8 @@ import java.util.Map;
 /** Says what each fault does to a metric, against the absence of faults. */
 record FaultSentences(Comparison comparison) {
     Statement statement() {
-        List<Integer> faults = comparison.values().subList(1, comparison.values().size());
+        List<Integer> faults =
+                comparison.values().subList(1, comparison.values().size());
         List<Integer> idle = faults.stream().filter(this::metNothing).toList();
         List<Effect> effects = faults.stream()
                 .filter(fault -> !idle.contains(fault))

@@ -137,7 +137,8 @@ public record RerunCommands(String engine, String note, String glomers, String h
     public static String aboutSeeds(RunManifest manifest) {
         return manifest.seed() == 0
                 ? ""
-                : "glomers run takes the seed of the whole run, which is " + manifest.seed() + ". Each test derives its own seed"
+                : "glomers run takes the seed of the whole run, which is " + manifest.seed()
+                        + ". Each test derives its own seed"
                         + " from it, unless the experiment sets one. The diagram and glomers test use the test's seed.";
     }
 

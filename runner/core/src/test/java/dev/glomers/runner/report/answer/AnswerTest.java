@@ -587,8 +587,7 @@ final class AnswerTest {
         }
         choose("batch", Metric.MSGS_PER_OP);
 
-        assertEquals(
-                "Choose batch 150 or 350, depending on the setting.", choice().sentence());
+        assertEquals("Choose batch 150 or 350, depending on the setting.", choice().sentence());
         assertTrue(choice().map().isPresent());
     }
 

@@ -91,7 +91,9 @@ final class PlantedEffectsTest {
                                     "^[ac] .* and [ac] .*lowest.* for b")
                             .get(axis.ordinal());
                 case REVERSAL, CHECKERBOARD ->
-                    axis == Axis.DESIGN ? "^The winner (changes|may change)" : "rises .*, but falls|falls .*, but rises";
+                    axis == Axis.DESIGN
+                            ? "^The winner (changes|may change)"
+                            : "rises .*, but falls|falls .*, but rises";
                 case ZEROS ->
                     "(from 0 to \\S+ ms with 3 nodes and 1 request/s)|^a has a lower .* with 3 nodes and 1 request/s \\(0 against";
                 case NOISY_LEVEL ->
