@@ -46,7 +46,7 @@ final class ExperimentFile {
         nodes.put(name, combination.form().with(further));
     }
 
-    void write(int repeats, boolean searchesForRaces) throws IOException {
+    void write(boolean searchesForRaces) throws IOException {
         // An example takes no time to start, so only a longer test leaves time to interrupt it.
         boolean isLong = combination.form() == Form.EXAMPLE
                 && combination.engine() == Engine.SIMULATOR
@@ -62,7 +62,7 @@ final class ExperimentFile {
                 "options",
                 options,
                 "repeats",
-                repeats,
+                1,
                 "race-tests",
                 searchesForRaces));
         all.put(

@@ -72,9 +72,10 @@ public final class Trial {
     private Outcome runWhole(Engine engine) throws IOException, InterruptedException {
         workspace.reset(combination.form());
         // The search is slow, and only a sound node has its rows compared in full.
-        experiment.write(
-                combination.way().repeats(), combination.searchesForRaces() && combination.defect() == Defect.SOUND);
-        return glomers.judge(workspace.home(), newArchive(), command(engine, List.of()), Interruption.UNINTERRUPTED);
+        experiment.write(combination.searchesForRaces() && combination.defect() == Defect.SOUND);
+        int repeats = combination.way().repeats();
+        List<String> flags = repeats == 1 ? List.of() : List.of("--repeats", String.valueOf(repeats));
+        return glomers.judge(workspace.home(), newArchive(), command(engine, flags), Interruption.UNINTERRUPTED);
     }
 
     /** Returns the flags that bring the combination's node back. */
@@ -111,7 +112,7 @@ public final class Trial {
 
     private Outcome attempt(List<String> flags) throws IOException, InterruptedException {
         workspace.reset(combination.form());
-        experiment.write(1, combination.searchesForRaces());
+        experiment.write(combination.searchesForRaces());
         if (!combination.defect().isEdit()) {
             combination.defect().plant(combination, workspace);
         }
