@@ -188,6 +188,7 @@ final class ExplorerIT {
     void theIndexHasTheRunsAsAnAxisAndADotOpensItsRun() throws InterruptedException {
         browser.open(ArchiveReport.write(Archive.open(folder)), 1280);
         choose("at.node-count", "10 nodes");
+        browser.the(".explorer details summary").click();
         assertEquals(List.of("10", "30 3 ×"), firstColumn());
 
         browser.all(".explorer svg a path").get(1).click();
