@@ -57,13 +57,12 @@ public final class VersionTest {
     }
 
     @Test
-    void theReleaseNotesBeginWithTheVersionOfThePom() throws IOException {
-        try (Stream<String> lines = Files.lines(PROJECT.resolve("CHANGELOG.md"))) {
-            assertEquals(
-                    "## " + version(),
-                    lines.filter(line -> line.startsWith("## ") && !line.equals("## Unreleased"))
-                            .findFirst()
-                            .orElse(""));
+    void theReleaseNotesLeadToTheVersionOfThePomOrToTheNextOne() throws IOException {
+        List<String> headings = Files.readAllLines(PROJECT.resolve("CHANGELOG.md")).stream()
+                .filter(line -> line.startsWith("## "))
+                .toList();
+        if (!headings.equals(List.of("## Unreleased"))) {
+            assertEquals(List.of("## " + version()), headings);
         }
     }
 }

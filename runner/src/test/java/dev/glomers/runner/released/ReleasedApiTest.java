@@ -3,6 +3,7 @@ package dev.glomers.runner.released;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.glomers.runner.VersionTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,12 +11,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The documented Java API of the latest release is still there. */
 class ReleasedApiTest {
+    private static final Pattern EARLIER_VERSION = Pattern.compile("up to (\\d+\\.\\d+\\.\\d+)");
+
     @ParameterizedTest
     @MethodSource(Release.LATEST)
     void everyTypeKeepsItsMembers(Release release) throws IOException {
@@ -35,11 +40,12 @@ class ReleasedApiTest {
     /** A release is saved after its own commit, so it is due once the notes of the next one begin. */
     @Test
     void everyEarlierReleaseIsSaved() throws IOException {
-        List<String> versions = Files.readAllLines(Path.of("..", "CHANGELOG.md")).stream()
-                .filter(line -> line.startsWith("## "))
-                .map(line -> line.substring("## ".length()))
-                .skip(1)
-                .toList();
+        String notes = Files.readString(Path.of("..", "CHANGELOG.md"));
+        Set<String> versions = new TreeSet<>();
+        EARLIER_VERSION.matcher(notes).results().forEach(mark -> versions.add(mark.group(1)));
+        if (notes.lines().anyMatch("## Unreleased"::equals)) {
+            versions.add(VersionTest.version());
+        }
         for (String version : versions) {
             assertTrue(
                     Release.all().stream().anyMatch(release -> release.name().startsWith(version + "-")),
