@@ -53,7 +53,7 @@ record FaultSentences(Comparison comparison) {
                 leading.size() == 1 ? leading.get(0).statement(Amounts.capitalized(under(leading))) : together(leading);
         statement = withDependence(statement, leading);
         List<Effect> rest = effects.stream().filter(it -> !leading.contains(it)).toList();
-        for (List<Effect> alike : CellGroup.by(rest, FaultSentences::kind).values()) {
+        for (List<Effect> alike : CellGroup.by(rest, FaultSentences::kindAmongFurther).values()) {
             statement = statement.adding(further(alike));
         }
         for (Effect effect : effects) {
@@ -84,6 +84,13 @@ record FaultSentences(Comparison comparison) {
             case REVERSES, LOCAL -> List.of(effect.overall().to());
             case NONE, UNCLEAR -> List.of(effect.shape());
         };
+    }
+
+    /** Doubtful changes in single settings share a sentence too, or their reservations would fill the finding. */
+    private static List<?> kindAmongFurther(Effect effect) {
+        return effect.shape() == Effect.Shape.LOCAL && !isClear(effect)
+                ? List.of(effect.shape(), effect.stated().get(0).isRise())
+                : kind(effect);
     }
 
     private Statement together(List<Effect> general) {
@@ -120,11 +127,21 @@ record FaultSentences(Comparison comparison) {
                 "%s, the figure %s.%s"
                         .formatted(
                                 Amounts.capitalized(under(alike)),
-                                first.predicate(),
-                                Statement.reservation(first.stated()));
+                                alike.size() == 1 ? first.predicate() : inSomeSettings(alike),
+                                Statement.reservation(alike.stream()
+                                        .flatMap(it -> it.stated().stream())
+                                        .toList()));
             case NONE -> "There is hardly any change " + under(alike) + ".";
             case UNCLEAR -> "The repeats show no clear change " + under(alike) + ".";
         };
+    }
+
+    /** {@code falls in some settings. Under slow, it falls from 100 % to 54 % with 3 nodes}, which is the largest change. */
+    private String inSomeSettings(List<Effect> local) {
+        Effect largest = Collections.max(local, comparing(it -> it.stated().get(0), Gap.BY_SIZE));
+        Gap gap = largest.stated().get(0);
+        return "%s in some settings. %s, it %s%s"
+                .formatted(gap.verb(), Amounts.capitalized(under(List.of(largest))), gap.movement(), gap.scope());
     }
 
     private Statement withoutEffects(List<Effect> effects) {

@@ -502,6 +502,23 @@ final class AnswerTest {
     }
 
     @Test
+    void doubtfulEffectsOfFaultsInSingleSettingsShareOneReservation() {
+        choice = new ReportChoice(List.of(Metric.MSGS_PER_OP.label()), "nemesis");
+        for (int nodes : List.of(3, 5, 7)) {
+            String setting = "node-count=" + nodes + " nemesis=";
+            add("node", setting + "none", 10, 10);
+            add("node", setting + "partition", 90, 90);
+            add("node", setting + "loss", nodes == 3 ? 20 : 10, nodes == 3 ? 20 : 10);
+            add("node", setting + "slow", nodes == 5 ? 40 : 10, nodes == 5 ? 40 : 10);
+        }
+
+        assertEquals(
+                "Under loss and slow, the figure rises in some settings. Under slow, it rises from 10 to 40 with 5 nodes."
+                        + " With only 2 repeats, this may be chance.",
+                finding().details());
+    }
+
+    @Test
     void aNoisyFaultHidesNoClearOneAndAloneGetsMoreRepeats() {
         add("star", "nemesis=none", 37, 33, 34);
         add("star", "nemesis=partition", 2021, 1915, 1735);
