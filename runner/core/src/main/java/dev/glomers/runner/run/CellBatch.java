@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 
 /**
  * Runs cells in their order, as many at a time as their turns allow. Their searches for races come afterwards, so that each
@@ -24,6 +25,10 @@ final class CellBatch {
     private final int width;
     private final HarnessTurns turns;
     private final ExecutorService threads;
+
+    /** A job gets its thread before its turn. In the queue, it would hold the turn that the running jobs need for another try. */
+    private final Semaphore idleThreads;
+
     private final List<Future<Boolean>> jobs = new ArrayList<>();
 
     /** Gets one element for each started cell, when its own test has ended in any way. */
@@ -37,6 +42,7 @@ final class CellBatch {
         this.turns = new HarnessTurns(width);
         // One thread more than turns, because a thread still reads a store while the next cell runs.
         this.threads = Executors.newFixedThreadPool(width + 1);
+        this.idleThreads = new Semaphore(width + 1);
     }
 
     /** Call this only once. */
@@ -86,6 +92,7 @@ final class CellBatch {
 
     /** Waits for the job's first turn, so that jobs begin in order. In a stopped run, a job only cleans up, and needs none. */
     private void start(Cell cell, Job job) throws InterruptedException {
+        idleThreads.acquire();
         HarnessTurns.Turn turn = turns.ofCell(
                 CpuShare.of(cell, context.engine(), context.options().jobs()));
         try {
@@ -109,6 +116,8 @@ final class CellBatch {
             // Without a working archive, the other cells are useless.
             stopSwitch.stop();
             throw e;
+        } finally {
+            idleThreads.release();
         }
     }
 }

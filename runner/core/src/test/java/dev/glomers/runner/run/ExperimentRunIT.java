@@ -2,6 +2,7 @@ package dev.glomers.runner.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.input.PreparedTest;
@@ -23,13 +24,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -183,6 +187,30 @@ final class ExperimentRunIT {
                         .toList());
         assertTrue(Files.isRegularFile(writer.directory().resolve("cells/good/results.edn")));
         assertTrue(Files.isRegularFile(writer.directory().resolve("cells/good/store/results.edn")));
+    }
+
+    @Test
+    void aCellGetsItsNextTryWhileAllThreadsWaitForOne() {
+        List<Cell> cells = cells("first", "second", "third");
+        Set<String> tried = ConcurrentHashMap.newKeySet();
+        Engine engine = new FakeEngine(true, (test, attempt, store) -> {
+            // The first cell gives up its turn and lingers, so the second one ends its try before either asks again.
+            boolean isFirstTry = tried.add(attempt.label());
+            if (isFirstTry) {
+                attempt.ended().run();
+                Thread.sleep(300);
+            }
+            return FakeEngine.ended(store, 0, isFirstTry ? "{:valid? tru" : "{:valid? true}");
+        });
+        RunWriter writer = writer(cells);
+        RunOptions options = new RunOptions().withJobs(OptionalInt.of(1)).withRetries(1, Duration.ZERO);
+        ExperimentRun run = new ExperimentRun(engine, writer, 0, options, event -> {}, Clock.systemUTC());
+
+        assertFalse(assertTimeoutPreemptively(Duration.ofSeconds(60), () -> run.execute(cells)));
+
+        for (CellRecord cell : Archive.read(writer.directory()).cells()) {
+            assertEquals(List.of(CellStatus.VALID, 2), List.of(cell.status(), cell.tries()));
+        }
     }
 
     @Test
