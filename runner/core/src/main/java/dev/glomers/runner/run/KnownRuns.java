@@ -11,6 +11,10 @@ import dev.glomers.runner.archive.RunManifest;
 import dev.glomers.runner.archive.TestRecord;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.experiment.NodeSetup;
+import dev.glomers.runner.experiment.NodeSpec;
+import dev.glomers.runner.programs.project.Project;
+import dev.glomers.runner.programs.project.Projects;
 import dev.glomers.runner.run.identity.KnownResults;
 import dev.glomers.runner.run.identity.PlannedRecords;
 import dev.glomers.runner.run.identity.Recorder;
@@ -20,11 +24,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * The archived runs of some configurations at a commit. A commit stands for its sources, so these runs count without a checkout or
- * a build, as long as the files that the nodes have used outside the checkout are unchanged.
+ * a build, as long as the compilers and the files that the nodes have used outside the checkout are unchanged. Nobody knows which
+ * tools the user's own script starts, so such a node is always built.
  */
 public final class KnownRuns {
     /** @param directory relative to the archive */
@@ -45,7 +51,7 @@ public final class KnownRuns {
                         .budget()
                         .filter(budget -> !budget.time().isZero())
                         .isEmpty()
-                && cells.stream().allMatch(cell -> CellTask.isRepeatable(cell, engine));
+                && cells.stream().allMatch(cell -> CellTask.isRepeatable(cell, engine) && !hasOwnScript(cell));
         this.known = isReusable ? options.known() : KnownResults.NONE;
 
         RunRecords records = new RunRecords(archive.folder(), manifest, engine, options);
@@ -55,8 +61,23 @@ public final class KnownRuns {
             facts.add(records.recorderOf(cell.withAnyProgram()).planned().key());
             facts.add(RunOptions.digestOf(cell.expectations()));
         }
+        facts.addAll(compilersOf(cells));
         this.key = records.recorderOf(cells.get(0).withAnyProgram())
                 .with(TestRecord.Checks.expecting(DigestUtils.sha256Hex(String.join("\0", facts))));
+    }
+
+    private static boolean hasOwnScript(Cell cell) {
+        return cell.setup().flatMap(NodeSetup::build).stream().anyMatch(NodeSetup.NodeBuild::hasOwnScript);
+    }
+
+    private static List<String> compilersOf(List<Cell> cells) {
+        return cells.stream()
+                .flatMap(cell -> cell.node() instanceof NodeSpec.Command command ? Stream.of(command.program()) : Stream.empty())
+                .filter(Path::isAbsolute)
+                .distinct()
+                .flatMap(program -> Projects.at(program).stream())
+                .map(Project::compiler)
+                .toList();
     }
 
     /** A run that has all these repeats of the configurations, without its other ones. */

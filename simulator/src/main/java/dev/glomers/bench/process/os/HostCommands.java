@@ -4,6 +4,7 @@ import dev.glomers.bench.support.NodeHost;
 import dev.glomers.bench.support.ShellWords;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,8 @@ public final class HostCommands implements AutoCloseable {
     /** The host ends a command whose stand-in has given no sign of life for this long. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
+    private static final long ANSWER_SECONDS = 10;
+
     private static final String STAND_IN = """
             cd "$0" && mv script "$0%s" || exit
             until [ -f exit ]; do : >waiting; sleep 0.05; done
@@ -47,6 +50,24 @@ public final class HostCommands implements AutoCloseable {
     public static ProcessBuilder onHost(ProcessBuilder builder) throws IOException {
         Optional<Path> shared = NodeHost.here().exchange();
         return shared.isPresent() ? forward(builder, shared.get()) : builder;
+    }
+
+    /** The output of a quick command on the host; empty if it is missing or fails. */
+    public static Optional<String> ask(ProcessBuilder command) {
+        try {
+            Process process = onHost(command)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            process.getOutputStream().close();
+            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+            boolean ended = process.waitFor(ANSWER_SECONDS, TimeUnit.SECONDS);
+            return ended && process.exitValue() == 0 ? Optional.of(output) : Optional.empty();
+        } catch (IOException e) {
+            return Optional.empty();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
     }
 
     static ProcessBuilder forward(ProcessBuilder builder, Path shared) throws IOException {

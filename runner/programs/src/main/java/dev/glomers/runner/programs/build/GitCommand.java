@@ -1,13 +1,10 @@
 package dev.glomers.runner.programs.build;
 
 import dev.glomers.bench.process.os.HostCommands;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -17,8 +14,6 @@ import java.util.stream.Stream;
  * @param variables assignments such as {@code GIT_DIR=/path}
  */
 public record GitCommand(Path directory, List<String> variables) {
-    private static final long SECONDS = 10;
-
     /** Git exports these to its hooks and aliases. Most would lead a command to the user's repository from any directory. */
     private static final List<String> OF_REPOSITORY = List.of(
             "GIT_DIR",
@@ -72,20 +67,7 @@ public record GitCommand(Path directory, List<String> variables) {
 
     /** The output; empty if git is missing or fails. */
     public Optional<String> ask(String... arguments) {
-        try {
-            Process process = HostCommands.onHost(process(arguments))
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            process.getOutputStream().close();
-            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-            boolean ended = process.waitFor(SECONDS, TimeUnit.SECONDS);
-            return ended && process.exitValue() == 0 ? Optional.of(output) : Optional.empty();
-        } catch (IOException e) {
-            return Optional.empty();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return Optional.empty();
-        }
+        return HostCommands.ask(process(arguments));
     }
 
     /** The records that a command prints with {@code -z}; none if it fails. */

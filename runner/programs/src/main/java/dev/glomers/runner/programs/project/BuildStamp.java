@@ -1,8 +1,8 @@
 package dev.glomers.runner.programs.project;
 
+import dev.glomers.runner.programs.files.ContentDigest;
 import dev.glomers.runner.programs.files.SharedFiles;
 import dev.glomers.runner.programs.jvm.Jar;
-import dev.glomers.runner.programs.jvm.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ final class BuildStamp {
     /** The default archive, which each run changes. */
     private static final String ARCHIVE = "results";
 
-    /** A larger file is known by its size and time, so that old histories or a copy of Maelstrom cost nothing. */
+    /** A larger file is known by its status, so that old histories or a copy of Maelstrom cost nothing. */
     private static final long MAX_READ_BYTES = 1 << 20;
 
     /** The content of the stamp's file. */
@@ -56,7 +56,7 @@ final class BuildStamp {
                         root,
                         project.launcher(),
                         project.isCompiled(),
-                        JavaCommand.executable().toRealPath(),
+                        project.compiler(),
                         project.settings().digestOfVariables(),
                         inherited)
                 .toString();
@@ -92,7 +92,7 @@ final class BuildStamp {
     private static String versionOf(Path file) {
         try {
             return Files.size(file) > MAX_READ_BYTES
-                    ? Files.size(file) + " " + Files.getLastModifiedTime(file)
+                    ? ContentDigest.statusOf(file)
                     : DigestUtils.sha256Hex(Files.readAllBytes(file));
         } catch (IOException e) {
             return "unreadable";

@@ -25,6 +25,9 @@ interface BuildTool {
     /** The directory in which the tool runs for this module. A dry run needs it, so finding it only reads files. */
     Path root(Path module);
 
+    /** A text that changes with each upgrade of the compiler that the tool uses for this project. */
+    String compiler(Project project);
+
     /** The name of the script with which the project brings its own version of the tool. */
     default Optional<String> wrapper(Path root) {
         return Optional.empty();

@@ -67,6 +67,11 @@ final class Cargo implements BuildTool {
                 .orElse(module);
     }
 
+    @Override
+    public String compiler(Project project) {
+        return project.outputOf("rustc", "--version");
+    }
+
     /** Always runs Cargo, which quickly finds what has changed. */
     @Override
     public List<Product> build(Project project, Project.Shell shell) throws IOException, InterruptedException {

@@ -41,6 +41,11 @@ final class Go implements BuildTool {
         return module;
     }
 
+    @Override
+    public String compiler(Project project) {
+        return project.outputOf("go", "version");
+    }
+
     /** Always runs the compiler, which quickly finds what has changed. */
     @Override
     public List<Product> build(Project project, Project.Shell shell) throws IOException, InterruptedException {

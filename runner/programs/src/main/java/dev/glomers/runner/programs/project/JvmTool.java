@@ -1,6 +1,8 @@
 package dev.glomers.runner.programs.project;
 
+import dev.glomers.runner.programs.files.ContentDigest;
 import dev.glomers.runner.programs.files.UnusableNodeException;
+import dev.glomers.runner.programs.jvm.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +20,18 @@ interface JvmTool extends BuildTool {
 
     /** Builds the project, unless the user's own command has, and returns what the tool says about it. */
     Compiled compile(Project project, Project.Shell shell) throws IOException, InterruptedException;
+
+    /** A package manager upgrades a JDK in place, so its path is not enough. */
+    @Override
+    default String compiler(Project project) {
+        try {
+            Path java = JavaCommand.executable().toRealPath();
+            return java + ContentDigest.statusOf(java);
+        } catch (IOException e) {
+            // The build will say that it cannot start Java.
+            return "";
+        }
+    }
 
     @Override
     default List<Product> build(Project project, Project.Shell shell)

@@ -1,5 +1,6 @@
 package dev.glomers.runner.programs.project;
 
+import dev.glomers.bench.process.os.HostCommands;
 import dev.glomers.bench.process.program.SearchPath;
 import dev.glomers.bench.support.NodeHost;
 import dev.glomers.bench.support.ShellWords;
@@ -97,6 +98,17 @@ public record Project(BuildTool tool, Path root, Path named, BuildSettings setti
     /** The words that start the tool, as a shell reads them. */
     public String launcher() {
         return wrapper().orElse(tool.executable());
+    }
+
+    /** A text that changes with each upgrade of its compiler. */
+    public String compiler() {
+        return tool.compiler(this);
+    }
+
+    /** What a command prints in the root, where a file can choose the version of a tool. Empty if it fails. */
+    String outputOf(String... command) {
+        ProcessBuilder process = new ProcessBuilder(command).directory(root.toFile());
+        return HostCommands.ask(process).orElse("");
     }
 
     /** Where a build looks for programs, to be read after "looked at". */
