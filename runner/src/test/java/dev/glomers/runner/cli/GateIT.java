@@ -102,7 +102,7 @@ final class GateIT {
     void aThirdMoreMessagesFailAndTheBaseIsCheckedOutOnlyOnce() throws Exception {
         commit();
         assertHas("Nothing has changed since main", gate(0, "main"));
-        assertEquals(List.of(), Archive.open(directory.resolve("results")).runs());
+        assertEquals(1, Archive.open(directory.resolve("results")).runs().size());
 
         write(NODE.replace("COPIES = 3", "COPIES = 4"));
         String first = gate(1, "main", "--threshold", "10%");
@@ -125,6 +125,36 @@ final class GateIT {
 
         assertHas("with 3 seeds", gate(1, "HEAD", "--no-shrink"));
         assertTrue(Files.readString(directory.resolve("results/comment.md")).startsWith("### ✗ perf: "));
+    }
+
+    @Test
+    void aNodeThatFailsItsTestFailsTheGateWhateverItsBaseDoes() throws Exception {
+        String broken = NODE.replace("dict(body, ", "dict(body, echo=1, ");
+        Path comment = directory.resolve("results/comment.md");
+        write(broken);
+        commit();
+
+        assertHas("Nothing has changed since HEAD", gate(1, "auto", "--no-shrink"));
+        assertTrue(Files.readString(comment).startsWith("### ✗ perf: Nothing has changed"));
+
+        write(broken + "# edited\n");
+        assertHas("fails its tests, and so does the base", gate(1, "auto", "--no-shrink", "--repeats=1"));
+        assertTrue(Files.readString(comment).startsWith("### ✗ perf: The working tree fails"));
+    }
+
+    @Test
+    void theBaseIsBuiltAgainIfItsCompilerMayHaveChanged() throws Exception {
+        commit();
+        write(NODE + "# edited\n");
+        Path compiler = Files.writeString(directory.resolve(".bin/compiler"), "s/COPIES = 3/COPIES = 2/");
+        String build = "--build=sed -f " + compiler + " node.py >built && chmod +x built";
+        Path experiment = directory.resolve("perf.yaml");
+        Files.writeString(experiment, Files.readString(experiment).replace("./node.py", "{command: [./built], build: 'true'}"));
+        gate(0, "HEAD", build);
+
+        Files.writeString(compiler, "s/COPIES = 3/COPIES = 4/");
+
+        gate(0, "HEAD", build);
     }
 
     @Test

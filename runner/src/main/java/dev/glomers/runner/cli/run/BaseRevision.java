@@ -132,7 +132,7 @@ record BaseRevision(String name, List<NodeInGit> nodes) {
         return distinctNodes().filter(node -> !node.isIn(commitOf(node))).findFirst();
     }
 
-    /** Whether the working tree has the same files, so that no test could show a difference. */
+    /** Whether the working tree has the same files, so that there is nothing to compare. */
     boolean isUnchanged() {
         return distinctNodes().allMatch(node -> node.hasFilesOf(commitOf(node)));
     }

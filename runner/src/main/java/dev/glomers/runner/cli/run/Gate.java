@@ -6,6 +6,7 @@ import static dev.glomers.bench.support.Copy.set;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellGroup;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.OutputFile;
 import dev.glomers.runner.archive.Run;
 import dev.glomers.runner.archive.RunWriter;
@@ -23,9 +24,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** {@code glomers run --against}: tests a base and the working tree with the same seeds, until their comparison is decided. */
+/**
+ * {@code glomers run --against}: tests a base and the working tree with the same seeds, until their comparison is decided. It passes
+ * only if the tests of the working tree pass, whatever the base does.
+ */
 final class Gate {
     /** The file of the archive that gets the comment, unless {@code --summary} names another one. */
     private static final String COMMENT = "comment.md";
@@ -45,12 +50,17 @@ final class Gate {
         this.view = view;
     }
 
-    /** For a working tree that has the files of the base. */
-    ExitCode passUnchanged(String experiment) {
-        String headline = "Nothing has changed since " + revision.describe() + ", so no test has to run.";
-        view.terminal().text("✓ " + headline, Terminal.Style.GOOD);
-        write(GateComment.heading(ExitCode.MET, experiment, headline));
-        return ExitCode.MET;
+    /** For a working tree that has the files of the base, whose ordinary run decides. */
+    ExitCode judgeUnchanged(String experiment, Supplier<ExitCode> run) {
+        String basis = "Nothing has changed since " + revision.describe();
+        view.terminal().text(basis + ", so the tests run without a comparison.");
+        ExitCode code = run.get();
+        // The run has written its own summary.
+        if (view.outputs().summary().isEmpty()) {
+            String verdict = code == ExitCode.MET ? ", and the tests pass." : ", and not all tests pass.";
+            write(GateComment.heading(code, experiment, basis + verdict));
+        }
+        return code;
     }
 
     /** @param planned the tests of the working tree */
@@ -116,8 +126,9 @@ final class Gate {
     }
 
     private static List<CellGroup> undecided(ComparisonReport report, List<String> growing) {
-        // One new failure is enough, even if the base has escaped it only by chance.
-        if (report.verdict() == ComparisonReport.Verdict.FAILED) {
+        // One failure is enough, even if the base has escaped it only by chance.
+        if (report.verdict() == ComparisonReport.Verdict.FAILED
+                || report.runs().get(0).run().outcome() == Outcome.FAILED) {
             return List.of();
         }
         return UntilDecided.undecidedIn(report).stream()
@@ -127,7 +138,7 @@ final class Gate {
 
     private ExitCode conclude(Run base, OpenRun.Reported head, RunOptions options) {
         ComparisonReport report = compare(base, head.run());
-        ExitCode code = exitCode(report, List.of(base, head.run()));
+        ExitCode code = exitCode(report, base, head.run());
         String basis = "The working tree was compared with " + revision.describe() + ", with "
                 + UntilDecided.seeds(CellGroup.of(head.run().cells())) + ".";
         Terminal terminal = view.terminal().fitted();
@@ -139,23 +150,36 @@ final class Gate {
         terminal.println();
         List<String> lines = new ComparisonScreen(report, terminal.columns()).brief();
         Terminal.Style style = code == ExitCode.MET ? Terminal.Style.GOOD : Terminal.Style.BAD;
+        Optional<String> unmet = unmetTests(base, head.run());
+        unmet.ifPresent(sentence -> terminal.text(sentence, style));
         terminal.println(terminal.styled(Terminal.printable(lines.get(0)), style));
         lines.stream().skip(1).map(Terminal::printable).forEach(terminal::println);
         terminal.text(basis);
 
         CiOption.of(view.outputs().junit(), Optional.empty()).write(head.run());
-        write(GateComment.of(report, code, basis));
+        write(GateComment.of(report, code, unmet, basis));
         return code;
     }
 
-    private static ExitCode exitCode(ComparisonReport report, List<Run> runs) {
-        if (runs.stream().anyMatch(run -> ExitCode.of(run) == ExitCode.ENGINE_FAILED)) {
+    /** Says that the working tree does not pass, which a comparison hides if the base does not pass either. */
+    private static Optional<String> unmetTests(Run base, Run head) {
+        Outcome outcome = head.outcome();
+        if (outcome == Outcome.PASSED) {
+            return Optional.empty();
+        }
+        String found = outcome == Outcome.FAILED ? "The working tree fails its tests" : "The working tree has undecided tests";
+        return Optional.of(found + (base.outcome() == outcome ? ", and so does the base." : "."));
+    }
+
+    private static ExitCode exitCode(ComparisonReport report, Run base, Run head) {
+        ExitCode own = ExitCode.of(head);
+        if (own == ExitCode.ENGINE_FAILED || ExitCode.of(base) == ExitCode.ENGINE_FAILED) {
             return ExitCode.ENGINE_FAILED;
         }
         return switch (report.verdict()) {
-            case PASSED -> ExitCode.MET;
+            case PASSED -> own;
             case FAILED -> ExitCode.MISSED;
-            case UNDECIDED -> ExitCode.NOT_JUDGED;
+            case UNDECIDED -> own == ExitCode.MISSED ? own : ExitCode.NOT_JUDGED;
         };
     }
 

@@ -10,6 +10,7 @@ import dev.glomers.runner.report.compare.RunComparison;
 import dev.glomers.runner.report.format.Markdown;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,12 +25,16 @@ final class GateComment {
         return "### " + sign + " " + Markdown.escape(experiment) + ": " + Markdown.escape(headline) + "\n";
     }
 
-    /** @param basis says what was compared */
-    static String of(ComparisonReport report, ExitCode outcome, String basis) {
+    /**
+     * @param unmet says that the tests of the working tree do not pass
+     * @param basis says what was compared
+     */
+    static String of(ComparisonReport report, ExitCode outcome, Optional<String> unmet, String basis) {
         RunComparison comparison = report.runs().get(0);
         Conclusion conclusion = report.conclusion(comparison);
         List<String> paragraphs = new ArrayList<>();
-        paragraphs.add(heading(outcome, comparison.run().manifest().experiment(), conclusion.headline()));
+        String headline = unmet.map(sentence -> sentence + " ").orElse("") + conclusion.headline();
+        paragraphs.add(heading(outcome, comparison.run().manifest().experiment(), headline));
         if (!comparison.differences().isEmpty()) {
             paragraphs.add(table(comparison.differences()));
         }

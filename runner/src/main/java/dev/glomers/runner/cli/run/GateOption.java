@@ -20,7 +20,7 @@ final class GateOption {
             names = AGAINST,
             paramLabel = "REVISION",
             description = "Also test your node as it was at this revision, with the same seeds, and fail if the working"
-                    + " tree is worse. `auto` chooses the base of your latest work. See docs/ci.md.")
+                    + " tree is worse, or fails a test. `auto` chooses the base of your latest work. See docs/ci.md.")
     private @Nullable String revision;
 
     @Option(

@@ -48,7 +48,7 @@ import picocli.CommandLine.Option;
 
                 If the experiment names a comparison in `report` and gives no `repeats`, the run adds seeds until that
                 comparison is decided. With --against, it compares your working tree with a commit. The exit code is then
-                1 for a regression or a new failure, and 4 if a change beyond the threshold is undecided.
+                1 for a regression or a failed test, and 4 if a change beyond the threshold is undecided.
 
                 Ctrl-C stops the run and kills the running tests. The report then covers the finished tests, and
                 the same command continues the run.
@@ -202,9 +202,10 @@ public final class RunCommand extends ArchiveCommand {
             terminal().text("No commit has your node yet, so its tests run without a comparison.");
             return runTests(chooseTests(plan.options(), false), argv, view);
         }
-        if (base.isUnchanged() && !isDryRun && !fresh.isGiven()) {
+        if (base.isUnchanged() && !isDryRun) {
             return new Gate(base, gate.threshold(), archive.open(), view)
-                    .passUnchanged(plan.tests().name());
+                    .judgeUnchanged(
+                            plan.tests().name(), () -> runTests(chooseTests(plan.options(), false), argv, view));
         }
         if (isDryRun) {
             terminal().text("These tests run with your working tree, and with " + base.describe() + ".");
@@ -340,10 +341,13 @@ public final class RunCommand extends ArchiveCommand {
         return worst;
     }
 
-    /** A program that does not build fails the run even then. */
+    /** A program that does not build fails the run even then, and a gate does not pass without a test. */
     private ExitCode withoutTests(RunPlan plan, String why) {
         terminal().text(why);
-        return plan.nodes().fates().failure().isPresent() ? ExitCode.MISSED : ExitCode.MET;
+        if (plan.nodes().fates().failure().isPresent()) {
+            return ExitCode.MISSED;
+        }
+        return gate.isGiven() ? ExitCode.NOT_JUDGED : ExitCode.MET;
     }
 
     private EngineChoice.Chosen chooseEngine(Experiment tests, Terminal terminal) {
