@@ -49,31 +49,12 @@ class Find:
 
 
 @dataclass(frozen=True)
-class Hunts:
-    """The sum of all hunts in a system."""
-
-    faults: str
-    tests: int
-    cpu_minutes: float
-    noise: int  # the failures that were the fault of the experiment or of Glomers
-
-
-@dataclass(frozen=True)
-class ClusterHunts:
-    """What the table of clusters adds to the figures of Hunts."""
-
-    actions: str  # those of an operator
-    tests_with_evidence: int
-    has_noticed_control: bool
-
-
-@dataclass(frozen=True)
 class HuntedSystem(System):
     promise: str  # a link to the system's documentation
     previous_version: str  # the release from which an experiment upgrades, or empty
     is_widely_used: bool
-    hunts: Hunts | None  # None if it had too few tests for a row in the table
-    cluster: ClusterHunts | None
+    faults: str  # empty if we have hardly hunted in it, and it then has no row in the tables
+    actions: str  # those of a cluster's operator, or empty if the system is no cluster
     finds: list[Find]
     known: list[str]  # the reported bugs that the hunts met again, in Markdown, with links and credit
 
@@ -122,8 +103,8 @@ def read_hunted_system(file: Path) -> HuntedSystem:
             promise=data["promise"],
             previous_version=data.get("previous-version", ""),
             is_widely_used=data.get("widely-used", False),
-            hunts=Hunts(data["faults"], data["tests"], data["cpu-minutes"], data["noise"]) if "tests" in data else None,
-            cluster=read_cluster(data["cluster"]) if "cluster" in data else None,
+            faults=data.get("faults", ""),
+            actions=data.get("actions", ""),
             finds=[read_find(name, find, file.parent) for name, find in finds],
             known=data.get("known", []),
         )
@@ -131,10 +112,6 @@ def read_hunted_system(file: Path) -> HuntedSystem:
         raise BadFile(f"{file} lacks the key {key}. {FINDS / 'README.md'} describes the keys.") from None
     except json.JSONDecodeError as error:
         raise BadFile(f"{file} is not JSON: {error}") from None
-
-
-def read_cluster(data: dict[str, Any]) -> ClusterHunts:
-    return ClusterHunts(data["actions"], data["tests-with-evidence"], data["noticed-control"])
 
 
 def read_find(name: str, data: dict[str, Any], directory: Path) -> Find:

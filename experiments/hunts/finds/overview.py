@@ -33,29 +33,20 @@ def name_with_links(system: HuntedSystem) -> str:
     return f"[{system.title}]({system.promise}){notes}"
 
 
+def effort_and_bugs(system: HuntedSystem) -> list[str]:
+    return [str(system.lines_of_experiment() or "-"), str(len(system.counted_finds))]
+
+
 def table_of_systems(systems: list[HuntedSystem]) -> str:
-    header = "| system | version | faults | lines | tests | CPU time | false alarms | bugs |\n|---|---|---|--:|--:|--:|--:|--:|\n"
-    rows = []
-    for system in systems:
-        if (hunts := system.hunts) and not system.cluster:
-            effort = system.lines_of_experiment() or "-", f"{hunts.tests:,}", f"{hunts.cpu_minutes:g} min"
-            figures = *effort, hunts.noise, len(system.counted_finds)
-            rows.append([name_with_links(system), system.version, hunts.faults, *map(str, figures)])
-    return table(header, rows)
+    rows = [[name_with_links(system), system.version, system.faults, *effort_and_bugs(system)]
+            for system in systems if system.faults and not system.actions]
+    return table("| system | version | faults | lines | bugs |\n|---|---|---|--:|--:|\n", rows)
 
 
 def table_of_clusters(systems: list[HuntedSystem]) -> str:
-    header = "| cluster | version | faults | operator's actions | lines | CPU time | tests | conclusive "
-    header += "| false alarms | self-test | bugs |\n|---|---|---|---|--:|--:|--:|--:|--:|---|--:|\n"
-    rows = []
-    for system in systems:
-        if (hunts := system.hunts) and (cluster := system.cluster):
-            effort = system.lines_of_experiment(), f"{hunts.cpu_minutes:g} min", f"{hunts.tests:,}"
-            evidence = f"{100 * cluster.tests_with_evidence / max(1, hunts.tests):.0f} %"
-            control = "noticed" if cluster.has_noticed_control else "not noticed"
-            figures = *effort, evidence, hunts.noise, control, len(system.counted_finds)
-            rows.append([name_with_links(system), system.version, hunts.faults, cluster.actions, *map(str, figures)])
-    return table(header, rows)
+    rows = [[name_with_links(system), system.version, system.faults, system.actions, *effort_and_bugs(system)]
+            for system in systems if system.actions]
+    return table("| cluster | version | faults | operator's actions | lines | bugs |\n|---|---|---|---|--:|--:|\n", rows)
 
 
 def overview(systems: list[HuntedSystem]) -> str:
