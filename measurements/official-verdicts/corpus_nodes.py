@@ -1,4 +1,4 @@
-"""Reads the corpus, and builds its nodes."""
+"""Reads a set of small nodes, and builds them."""
 
 import hashlib
 import json
@@ -37,26 +37,39 @@ LANGUAGES = {
 
 
 @dataclass(frozen=True)
+class PlainTest:
+    """The arguments of `maelstrom test`, and the limits that its results must meet."""
+
+    workload: str
+    options: dict[str, int | str]
+    limits: dict[str, str]
+
+
+@dataclass(frozen=True)
 class Node:
     source: Path
     workload: str
     options: dict[str, int | str]
     is_correct: bool
     description: str
-    # What an engine must say if it passes the node in spite of its mistake: a kind of warning, or "races-not-tested".
-    named_by: str | None
-
-    @property
-    def set_name(self) -> str:
-        return self.source.parent.name
+    may_differ: bool
 
     @property
     def name(self) -> str:
-        return f"{self.set_name}/{self.source.name}"
+        return self.source.name
 
     @property
     def language(self) -> Language:
         return LANGUAGES[self.source.suffix]
+
+    @property
+    def plain_tests(self) -> list[PlainTest]:
+        return [PlainTest(self.workload, self.options, {})]
+
+    @property
+    def columns(self) -> dict[str, str]:
+        return {"node": self.name, "language": self.language.name, "workload": self.workload,
+                "description": ("Correct. " if self.is_correct else "") + self.description}
 
     @property
     def fingerprint(self) -> str:
@@ -65,19 +78,19 @@ class Node:
         return hashlib.sha256(content.encode()).hexdigest()
 
 
-def read_corpus() -> list[Node]:
+def read_nodes(set_name: str) -> list[Node]:
+    manifest = CORPUS / set_name / "manifest.toml"
+    entries = tomllib.loads(manifest.read_text())
+    files = {file.name for file in manifest.parent.iterdir() if file.suffix in LANGUAGES}
+    if unmatched := files ^ entries.keys():
+        raise CannotRun(f"{manifest} must have one table for each node beside it, but differs in {', '.join(sorted(unmatched))}.")
     nodes = []
-    for manifest in sorted(CORPUS.glob("*/manifest.toml")):
-        entries = tomllib.loads(manifest.read_text())
-        files = {file.name for file in manifest.parent.iterdir() if file.suffix in LANGUAGES}
-        if unmatched := files ^ entries.keys():
-            raise CannotRun(f"{manifest} must have one table for each node beside it, but differs in {', '.join(sorted(unmatched))}.")
-        for file, entry in entries.items():
-            source = manifest.with_name(file)
-            comment = FIRST_COMMENT.match(source.read_text())
-            if not comment:
-                raise CannotRun(f"The first comment of {source} must begin with 'Mistake: ' or 'Oddity: '.")
-            nodes.append(Node(source, entry["workload"], entry["options"], comment[1] == "Oddity", comment[2], entry.get("named-by")))
+    for file, entry in entries.items():
+        source = manifest.with_name(file)
+        comment = FIRST_COMMENT.match(source.read_text())
+        if not comment:
+            raise CannotRun(f"The first comment of {source} must begin with 'Mistake: ' or 'Oddity: '.")
+        nodes.append(Node(source, entry["workload"], entry["options"], comment[1] == "Oddity", comment[2], "may-differ" in entry))
     return nodes
 
 

@@ -1,4 +1,4 @@
-"""Runs one test of a node, on the plain Maelstrom or on an engine of Glomers, and keeps all that the test leaves."""
+"""Runs a node or a solution once, on the plain Maelstrom or on an engine of Glomers, and keeps all that the test leaves."""
 
 import contextlib
 import csv
@@ -13,33 +13,31 @@ import threading
 from dataclasses import dataclass
 from pathlib import Path
 
-from corpus_nodes import Node
+from corpus_limits import missed_limits
+from corpus_nodes import Node, PlainTest
+from corpus_solutions import Solution
+
+Subject = Node | Solution
 
 PLAIN = "plain"
-ENGINE_FLAGS = {"virtual": ["--engine", "local", "--clock", "virtual"], "simulator": ["--engine", "simulator"]}
-VALID, ERROR = "valid", "error"
+ENGINE_FLAGS = {"simulator": ["--engine", "simulator"], "maelstrom": ["--engine", "local", "--clock", "virtual"]}
+PASSED, FAILED, UNDECIDED, ERROR = "passed", "failed", "undecided", "error"
 
-MAELSTROM_VERDICTS = {0: VALID, 1: "invalid", 2: "unknown"}
+MAELSTROM_VERDICTS = {0: "valid", 1: "invalid", 2: "unknown"}
 MAELSTROM_CRASHED = 255
 # Maelstrom has one exit code for its own crashes and for those that a node causes, so only its words tell them apart.
 NODE_IS_BLAMED = re.compile(r"crashed with exit status|to respond to an init message|Expected an init_ok message|Client read timeout")
 
-# With any other exit code or status, Glomers has not judged the node.
-GLOMERS_PASSED, GLOMERS_FAILED = 0, (1, 4)
-FAILING_STATUSES = ("invalid", "unknown", "crashed", "hung")
-
-# A kind of warning, and our name for the gap in the screen's list "Not tested".
-STRICTER, RACES_NOT_TESTED = "stricter", "races-not-tested"
+# With any other exit code, Glomers has not judged the node.
+GLOMERS_OUTCOMES = {0: PASSED, 1: FAILED, 4: UNDECIDED}
 
 
 @dataclass(frozen=True)
 class Outcome:
-    """A verdict, or ERROR and the reason for which the test could not take place."""
+    """The verdict is ERROR if the test could not take place."""
 
     verdict: str
     reason: str = ""
-    # The kinds of an engine's warnings, and RACES_NOT_TESTED.
-    notices: tuple[str, ...] = ()
 
 
 class Runner:
@@ -51,46 +49,55 @@ class Runner:
         self.running: set[int] = set()
         self.is_stopped = False
 
-    def plain_directory(self, node: Node, number: int) -> Path:
-        return self.work / "runs" / node.name / f"{PLAIN}-{number}"
+    def plain_directory(self, subject: Subject, number: int) -> Path:
+        return self.work / "runs" / subject.name / f"{PLAIN}-{number}"
 
-    def stored_plain(self, node: Node, number: int) -> Outcome | None:
-        """Returns the outcome of an earlier try, unless it was an error or the node or its options have changed."""
+    def stored_plain(self, subject: Subject, number: int) -> Outcome | None:
+        """Returns the outcome of an earlier try, unless it was an error or the program or its options have changed."""
         try:
-            stored = json.loads((self.plain_directory(node, number) / "outcome.json").read_text())
+            stored = json.loads((self.plain_directory(subject, number) / "outcome.json").read_text())
         except (FileNotFoundError, json.JSONDecodeError):
             return None
-        return Outcome(stored["verdict"]) if stored["fingerprint"] == node.fingerprint and stored["verdict"] != ERROR else None
+        is_current = stored["fingerprint"] == subject.fingerprint and stored["verdict"] in (PASSED, FAILED)
+        return Outcome(stored["verdict"], stored["reason"]) if is_current else None
 
-    def run_plain(self, node: Node, executable: Path, number: int) -> Outcome:
-        directory = emptied(self.plain_directory(node, number))
-        options = [word for name, value in node.options.items() for word in (f"--{name}", str(value))]
-        code = self.execute(directory, [str(self.maelstrom / "maelstrom"), "test", "-w", node.workload, "--bin", str(executable), *options])
+    def run_plain(self, subject: Subject, executable: Path, number: int) -> Outcome:
+        """A try passes if each of its tests does. Challenge 6b has two."""
+        directory = emptied(self.plain_directory(subject, number))
+        outcomes = (self.run_plain_test(test, executable, emptied(directory / f"test-{index}"))
+                    for index, test in enumerate(subject.plain_tests, 1))
+        return recorded(subject, directory, next((outcome for outcome in outcomes if outcome.verdict != PASSED), Outcome(PASSED)))
+
+    def run_plain_test(self, test: PlainTest, executable: Path, directory: Path) -> Outcome:
+        options = [word for name, value in test.options.items() for word in (f"--{name}", str(value))]
+        code = self.execute(directory, [str(self.maelstrom / "maelstrom"), "test", "-w", test.workload, "--bin", str(executable), *options])
+        results = directory / "store/latest/results.edn"
         # A JVM that cannot start also exits with 1, but leaves no results.
-        if code in MAELSTROM_VERDICTS and (directory / "store/latest/results.edn").exists():
-            outcome = Outcome(MAELSTROM_VERDICTS[code])
-        elif code == MAELSTROM_CRASHED and NODE_IS_BLAMED.search((directory / "console.txt").read_text(errors="replace")):
-            outcome = Outcome("crashed")
-        else:
-            outcome = self.error(directory, code)
-        return recorded(node, directory, code, outcome)
+        if code in MAELSTROM_VERDICTS and results.exists():
+            if code != 0:
+                return Outcome(FAILED, MAELSTROM_VERDICTS[code])
+            missed = missed_limits(test.limits, results.read_text())
+            return Outcome(FAILED, f"missed {' and '.join(missed)}") if missed else Outcome(PASSED)
+        if code == MAELSTROM_CRASHED and NODE_IS_BLAMED.search((directory / "console.txt").read_text(errors="replace")):
+            return Outcome(FAILED, "crashed")
+        return self.error(directory, code)
 
-    def run_engine(self, node: Node, executable: Path, engine: str) -> Outcome:
-        directory = emptied(self.work / "runs" / node.name / engine)
-        experiment = {"question": "Does the node pass?", "workload": node.workload, "node": {"command": [str(executable)]},
-                      "options": node.options}
-        (directory / "corpus.yaml").write_text(json.dumps(experiment, indent=2) + "\n")
-        code = self.execute(directory, [str(self.glomers), "run", "corpus.yaml", *ENGINE_FLAGS[engine], "--seed", str(self.seed),
+    def run_engine(self, subject: Subject, executable: Path, engine: str) -> Outcome:
+        directory = emptied(self.work / "runs" / subject.name / engine)
+        if isinstance(subject, Solution):
+            selection = ["gossip-glomers", "--only", subject.challenge, "--node", str(executable)]
+        else:
+            experiment = {"question": "Does the node pass?", "workload": subject.workload, "node": {"command": [str(executable)]},
+                          "options": subject.options}
+            (directory / "corpus.yaml").write_text(json.dumps(experiment, indent=2) + "\n")
+            selection = ["corpus.yaml"]
+        code = self.execute(directory, [str(self.glomers), "run", *selection, *ENGINE_FLAGS[engine], "--seed", str(self.seed),
                                         "--no-shrink", "--results", "results"])
-        tables = directory.glob("results/corpus/[0-9]*/cells.csv")
-        match [(row["status"], row["outcome"]) for table in tables for row in csv.DictReader(table.read_text().splitlines(keepends=True))]:
-            case [("valid", "passed")] if code == GLOMERS_PASSED:
-                outcome = Outcome(VALID, notices=notices_in(directory))
-            case [(status, "failed" | "undecided")] if status in FAILING_STATUSES and code in GLOMERS_FAILED:
-                outcome = Outcome(status, notices=notices_in(directory))
-            case _:
-                outcome = self.error(directory, code)
-        return recorded(node, directory, code, outcome)
+        tables = directory.glob("results/*/[0-9]*/cells.csv")
+        outcomes = {row["outcome"] for table in tables for row in csv.DictReader(table.read_text().splitlines(keepends=True))}
+        # The exit code alone cannot tell an undecided test from an unfinished one, or a failure from a JVM that cannot start.
+        verdict = None if code is None else GLOMERS_OUTCOMES.get(code)
+        return recorded(subject, directory, Outcome(verdict) if verdict and verdict in outcomes else self.error(directory, code))
 
     def error(self, directory: Path, code: int | None) -> Outcome:
         ending = f"took more than {self.timeout_seconds} s" if code is None else f"ended with {code}"
@@ -126,12 +133,6 @@ class Runner:
                 signal_group(group, signal.SIGTERM)
 
 
-def notices_in(directory: Path) -> tuple[str, ...]:
-    cell = json.loads(next(directory.glob("results/corpus/[0-9]*/cells/*/cell.json")).read_text())
-    gaps = [RACES_NOT_TESTED] if cell.get("basis", {}).get("preemptions") == 0 else []
-    return (*cell.get("warningKinds", []), *gaps)
-
-
 def signal_group(group: int, number: signal.Signals) -> None:
     with contextlib.suppress(ProcessLookupError):
         os.killpg(group, number)
@@ -143,7 +144,7 @@ def emptied(directory: Path) -> Path:
     return directory
 
 
-def recorded(node: Node, directory: Path, code: int | None, outcome: Outcome) -> Outcome:
-    record = {"verdict": outcome.verdict, "reason": outcome.reason, "exitCode": code, "fingerprint": node.fingerprint}
+def recorded(subject: Subject, directory: Path, outcome: Outcome) -> Outcome:
+    record = {"verdict": outcome.verdict, "reason": outcome.reason, "fingerprint": subject.fingerprint}
     (directory / "outcome.json").write_text(json.dumps(record, indent=2) + "\n")
     return outcome

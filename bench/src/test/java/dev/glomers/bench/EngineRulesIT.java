@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node meets the rules that both engines share. */
 class EngineRulesIT {
-    private static final Path CORPUS = Path.of("../measurements/official-verdicts/third");
+    private static final Path CORPUS = Path.of("../measurements/official-verdicts/development");
     private static final String MANY_IDS =
             "-w unique-ids --node-count 1 --concurrency 24 --rate 2000 --time-limit 1 --availability total";
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Nodes with ordinary mistakes get the verdicts that they get from the plain Maelstrom 0.2.4, and learn why. */
 class OfficialVerdictsIT {
-    private static final Path CORPUS = Path.of("../measurements/official-verdicts/first");
+    private static final Path CORPUS = Path.of("../measurements/official-verdicts/development");
     private static final Path NODES = Path.of("src/test/resources/like-maelstrom");
     private static final String FLOODING = "-w broadcast --node-count 9 --rate 50 --latency 100 --time-limit 6";
 

@@ -19,22 +19,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("long")
 final class MaelstromVerdictsIT {
     private static final Path CORPUS =
-            Path.of("../measurements/official-verdicts").toAbsolutePath().normalize();
+            Path.of("../measurements/official-verdicts/development").toAbsolutePath().normalize();
 
     @TempDir
     private Path folder = Path.of("");
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            first/greets_peers.py         | echo       | node-count: 5, rate: 10                                        | 0 | valid
-            first/one_read.py             | echo       | node-count: 1, rate: 50                                        | 1 | Read stdin line by line
-            first/key_order.py            | kafka      | node-count: 1, concurrency: 2, key-count: 1, rate: 60          | 1 | sort its keys
-            first/stale_read.py           | g-counter  | node-count: 3, rate: 50, stale-reads: true                    | 1 | an old value
-            first/unlocked_stdout.py      | unique-ids | node-count: 1, concurrency: 8, rate: 1000, availability: total | 1 | with a lock
-            third/unlocked_dup.py         | unique-ids | node-count: 1, concurrency: 8, rate: 1000, availability: total | 1 | with a lock
-            third/unlocked_writev.py      | unique-ids | node-count: 1, concurrency: 8, rate: 1000, availability: total | 1 | with a lock
-            third/worker_per_processor.py | broadcast  | node-count: 3, rate: 10                                        | 0 | valid
-            third/replies_in_order.js     | kafka      | node-count: 2, concurrency: 2n, rate: 1000                     | 1 | invalid
+            greets_peers.py         | echo       | node-count: 5, rate: 10                                        | 0 | valid
+            one_read.py             | echo       | node-count: 1, rate: 50                                        | 1 | Read stdin line by line
+            key_order.py            | kafka      | node-count: 1, concurrency: 2, key-count: 1, rate: 60          | 1 | sort its keys
+            stale_read.py           | g-counter  | node-count: 3, rate: 50, stale-reads: true                    | 1 | an old value
+            unlocked_stdout.py      | unique-ids | node-count: 1, concurrency: 8, rate: 1000, availability: total | 1 | with a lock
+            unlocked_dup.py         | unique-ids | node-count: 1, concurrency: 8, rate: 1000, availability: total | 1 | with a lock
+            unlocked_writev.py      | unique-ids | node-count: 1, concurrency: 8, rate: 1000, availability: total | 1 | with a lock
+            worker_per_processor.py | broadcast  | node-count: 3, rate: 10                                        | 0 | valid
+            replies_in_order.js     | kafka      | node-count: 2, concurrency: 2n, rate: 1000                     | 1 | invalid
             """)
     void aNodeGetsTheOfficialVerdictWithItsReason(
             String node, String workload, String options, int exitCode, String words) throws IOException {
