@@ -48,16 +48,25 @@ public record Archive(Path folder) {
         return new Archive(resultsDir);
     }
 
-    /** Makes the directory if it is missing, and then keeps it out of {@code git status}. */
+    /**
+     * Makes the directory, and keeps a new archive out of git, since its raw files can have secrets. An empty directory is a
+     * new archive too, such as the one that Docker mounts.
+     */
     public void create() {
         try {
-            if (Files.notExists(folder)) {
+            if (Files.notExists(folder) || isEmpty()) {
                 Files.createDirectories(folder);
                 Files.writeString(
                         folder.resolve(".gitignore"), "# Delete this file to commit results of Glomers.\n*\n");
             }
         } catch (IOException e) {
             // The command reports the first file that it needs, and cannot write.
+        }
+    }
+
+    private boolean isEmpty() throws IOException {
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.findAny().isEmpty();
         }
     }
 

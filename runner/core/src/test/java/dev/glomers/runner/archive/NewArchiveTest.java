@@ -18,8 +18,16 @@ final class NewArchiveTest {
         archive.create();
         assertTrue(Files.readAllLines(ignored).contains("*"));
 
+        Files.createDirectory(archive.folder().resolve("broadcast"));
         Files.delete(ignored);
         archive.create();
         assertFalse(Files.exists(ignored));
+    }
+
+    @Test
+    void gitIgnoresAnArchiveThatWasMadeAsAnEmptyDirectory(@TempDir Path directory) throws IOException {
+        Archive.open(directory).create();
+
+        assertTrue(Files.readAllLines(directory.resolve(".gitignore")).contains("*"));
     }
 }
