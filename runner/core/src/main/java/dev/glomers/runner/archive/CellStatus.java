@@ -46,6 +46,10 @@ public enum CellStatus implements Labeled {
                 if (metric.isPropagationTime()) {
                     yield "the values could not be followed to all nodes; glomers help propagation-time.p50 lists the causes";
                 }
+                if (metric == Metric.RECOVERS_MAJORITY) {
+                    yield "no request reached a majority while a minority was cut off, killed or paused; with"
+                            + " nemesis-timing: regular, each of these faults hits one node";
+                }
                 yield metric.needsFaults()
                         ? "there was nothing to recover from; add when: {nemesis: partition}, or the faults that you test, to the limit"
                         : "the engine reported none";

@@ -49,18 +49,19 @@ public enum Outcome implements Labeled {
             case MET -> PASSED;
             case DISTURBED -> UNDECIDED;
             case NONE -> status == CellStatus.VALID ? PASSED : isInconclusive ? UNDECIDED : FAILED;
-            case MISSED -> ofMisses(expectations, measured, isInconclusive);
+            case MISSED -> ofMisses(status, expectations, measured, isInconclusive);
         };
     }
 
     /** A missing verdict or second run decides nothing, but it excuses no limit that was measured and missed. */
     private static Outcome ofMisses(
-            List<ExpectationResult> expectations, Set<String> measured, boolean isInconclusive) {
+            CellStatus status, List<ExpectationResult> expectations, Set<String> measured, boolean isInconclusive) {
         List<ExpectationResult> misses =
                 expectations.stream().filter(each -> !each.met()).toList();
         if (!isInconclusive) {
-            boolean isUnproven =
-                    misses.stream().allMatch(miss -> UNPROVEN.contains(miss) || isUnfollowed(miss, measured));
+            boolean isUnproven = misses.stream()
+                    .allMatch(miss ->
+                            UNPROVEN.contains(miss) || (status == CellStatus.VALID && isUnmeasured(miss, measured)));
             return !misses.isEmpty() && isUnproven ? UNDECIDED : FAILED;
         }
         boolean isAnyProven = misses.stream()
@@ -68,10 +69,9 @@ public enum Outcome implements Labeled {
         return isAnyProven ? FAILED : UNDECIDED;
     }
 
-    /** A correct node may send its values in a form that Glomers cannot follow. */
-    private static boolean isUnfollowed(ExpectationResult miss, Set<String> measured) {
-        return !measured.contains(miss.metric())
-                && Metric.of(miss.metric()).filter(Metric::isPropagationTime).isPresent();
+    /** A test of correct nodes can lack a metric, as when no fault ends or the messages do not show the values. */
+    private static boolean isUnmeasured(ExpectationResult miss, Set<String> measured) {
+        return !measured.contains(miss.metric()) && Metric.of(miss.metric()).isPresent();
     }
 
     /** The worst of several outcomes. Without any, nothing is decided. */

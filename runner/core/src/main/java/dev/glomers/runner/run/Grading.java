@@ -130,8 +130,8 @@ public record Grading(CellResult result, List<ExpectationResult> results, Grade 
     public Outcome outcome() {
         boolean lacksVerdict =
                 (result.status() == CellStatus.UNKNOWN || result.status().isCutOff()) && !result.areNodesToBlame();
-        // Searches judge thousands of tests, and only those without a verdict need their metrics here.
-        Set<String> measured = lacksVerdict ? result.metrics().keySet() : Collections.emptySet();
+        // Searches judge thousands of tests, and only those without a verdict or with a missed limit need their metrics here.
+        Set<String> measured = lacksVerdict || missesLimit() ? result.metrics().keySet() : Collections.emptySet();
         return Outcome.of(result.status(), grade, results, measured, lacksVerdict);
     }
 
@@ -141,11 +141,11 @@ public record Grading(CellResult result, List<ExpectationResult> results, Grade 
 
     /**
      * Whether the nodes are not to blame if the test has not passed: the machine was busy, too little has happened for a
-     * verdict, or a fault never took effect. A search goes on after such a test.
+     * verdict or a limit, or a fault never took effect. A search goes on after such a test.
      */
     public boolean isInconclusive() {
         if (result.status() != CellStatus.UNKNOWN) {
-            return grade == Grade.DISTURBED;
+            return grade == Grade.DISTURBED || (result.status() == CellStatus.VALID && outcome() == Outcome.UNDECIDED);
         }
         return result.test().lacksEvidence()
                 || result.test().hasFoundNothing() && !failure().isFailure();

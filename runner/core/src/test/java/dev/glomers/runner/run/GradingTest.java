@@ -15,6 +15,7 @@ import dev.glomers.checkers.Verdict;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;
 import dev.glomers.runner.archive.Metric;
+import dev.glomers.runner.archive.Outcome;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.archive.results.HarnessFailure;
 import dev.glomers.runner.experiment.Cell;
@@ -27,6 +28,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 final class GradingTest {
     private static final Cell CELL = Cells.of(
@@ -129,6 +132,21 @@ final class GradingTest {
                         + " {nemesis: partition}, or the"
                         + " faults that you test, to the limit.",
                 Grading.of(cell, valid(Map.of()), Optional.empty()).explanation());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RECOVERS", "RECOVERS_MAJORITY", "TIME_TO_RECOVER", "PROPAGATION_P50", "STABLE_MAX"})
+    void onlyAMeasurementDecidesALimit(Metric metric) {
+        List<Expectation> limit = List.of(limit(metric, "< 2 s"));
+        Grading unmeasured = Grading.of(limit, valid(Map.of()));
+        Grading missed = Grading.of(limit, valid(Map.of(metric.label(), 3000.0)));
+        CellResult crashed = valid(Map.of()).with(new HarnessFailure(CellStatus.CRASHED, "Node n0 died."));
+
+        assertEquals(Outcome.UNDECIDED, unmeasured.outcome());
+        assertTrue(unmeasured.isInconclusive());
+        assertEquals(Outcome.FAILED, missed.outcome());
+        assertFalse(missed.isInconclusive());
+        assertEquals(Outcome.FAILED, Grading.of(limit, crashed).outcome());
     }
 
     /** On a machine where other programs use half of the cores, and threads wake up this late. */

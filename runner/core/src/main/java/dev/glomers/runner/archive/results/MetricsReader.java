@@ -142,10 +142,9 @@ final class MetricsReader {
         History history = scene.history();
         put(Metric.LONGEST_CUT, LongestPartition.of(history, scene.clients().nodes()));
         LongestGap.of(history).ifPresent(gap -> put(Metric.LONGEST_GAP, gap));
-        RecoveryTime.of(scene).ifPresent(recovery -> {
-            put(Metric.RECOVERS, recovery.all());
-            put(Metric.RECOVERS_MAJORITY, recovery.majority());
-        });
+        RecoveryTime recovery = RecoveryTime.of(scene);
+        recovery.all().ifPresent(time -> put(Metric.RECOVERS, time));
+        recovery.majority().ifPresent(time -> put(Metric.RECOVERS_MAJORITY, time));
         addService(scene);
         if (Workloads.names().contains(scene.name())) {
             addReadsAndWrites(scene);

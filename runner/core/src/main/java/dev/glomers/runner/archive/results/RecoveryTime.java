@@ -15,6 +15,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,23 +28,20 @@ import org.jspecify.annotations.Nullable;
  * killed or paused. There, only the clients of the majority count. A request counts if it also ended in its window, so
  * that the next fault can't be its problem.
  *
- * @param all the longest time after the end of all faults; zero if each request got an answer
- * @param majority the longest time while a minority is broken; zero likewise
+ * @param all the longest time after the end of all faults; zero if each request got an answer, and empty if none counts
+ * @param majority the longest time while a minority is broken; zero or empty likewise
  */
-record RecoveryTime(Duration all, Duration majority) {
+record RecoveryTime(Optional<Duration> all, Optional<Duration> majority) {
     private static final Set<String> NO_ANSWERS = Set.of("net-timeout", "temporarily-unavailable");
 
     /** @param nodes empty if the clients of all nodes count */
     private record Window(long fromNanos, long toNanos, Set<String> nodes) {}
 
-    static Optional<RecoveryTime> of(Scene scene) {
+    static RecoveryTime of(Scene scene) {
         History history = scene.history();
-        if (history.ops().stream().allMatch(Op::isClient)) {
-            return Optional.empty();
-        }
         NavigableMap<Long, Window> windows = windows(history, scene.nodes());
-        long all = 0;
-        long majority = 0;
+        Stream.Builder<Duration> all = Stream.builder();
+        Stream.Builder<Duration> majority = Stream.builder();
         for (Op asked : history) {
             Map.Entry<Long, Window> entry = windows.floorEntry(asked.timeNanos());
 
@@ -55,17 +53,19 @@ record RecoveryTime(Duration all, Duration majority) {
             Op ended = history.completion(asked).orElse(null);
             boolean isInTime = asked.timeNanos() <= window.toNanos
                     && (window.toNanos == Long.MAX_VALUE || ended != null && ended.timeNanos() <= window.toNanos);
-            if (!isInTime || isAnswer(ended)) {
+            if (!isInTime) {
                 continue;
             }
-            long unanswered = asked.timeNanos() - window.fromNanos;
+            Duration unanswered =
+                    isAnswer(ended) ? Duration.ZERO : Duration.ofNanos(asked.timeNanos() - window.fromNanos);
             if (window.nodes.isEmpty()) {
-                all = Math.max(all, unanswered);
+                all.add(unanswered);
             } else if (scene.node(asked.process()).stream().anyMatch(window.nodes::contains)) {
-                majority = Math.max(majority, unanswered);
+                majority.add(unanswered);
             }
         }
-        return Optional.of(new RecoveryTime(Duration.ofNanos(all), Duration.ofNanos(majority)));
+        return new RecoveryTime(
+                all.build().max(Duration::compareTo), majority.build().max(Duration::compareTo));
     }
 
     /** The periods from the end of all faults to the next fault. */

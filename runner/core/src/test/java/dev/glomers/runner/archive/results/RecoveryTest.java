@@ -18,6 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class RecoveryTest {
     private static final String CUT_N0 = "[:isolated {\"n0\" #{\"n1\" \"n2\"}, \"n1\" #{\"n0\"}, \"n2\" #{\"n0\"}}]";
 
+    private static final Optional<Duration> NONE = Optional.empty();
+
     @TempDir
     private Path folder = Path.of("");
 
@@ -44,13 +46,13 @@ final class RecoveryTest {
         return this;
     }
 
-    private Optional<RecoveryTime> recovery() throws IOException {
+    private RecoveryTime recovery() throws IOException {
         Path file = Files.writeString(folder.resolve("history.edn"), ops);
         return RecoveryTime.of(new Scene("", "", List.of("n0", "n1", "n2"), 3, List.of(), HistoryFile.read(file)));
     }
 
-    private static Optional<RecoveryTime> seconds(int all, int majority) {
-        return Optional.of(new RecoveryTime(Duration.ofSeconds(all), Duration.ofSeconds(majority)));
+    private static Optional<Duration> seconds(int count) {
+        return Optional.of(Duration.ofSeconds(count));
     }
 
     @Test
@@ -62,13 +64,13 @@ final class RecoveryTest {
         echo(23, 1, ":fail", "[:temporarily-unavailable \"no leader\"]");
         echo(24, 1, ":fail", "[:precondition-failed \"4 is not 5\"]");
         echo(25, 3, ":ok", "");
-        assertEquals(seconds(3, 0), recovery());
+        assertEquals(new RecoveryTime(seconds(3), NONE), recovery());
     }
 
     @Test
     void withoutAFaultThereIsNothingToRecoverFrom() throws IOException {
         echo(1, 0, ":info", ":net-timeout");
-        assertEquals(Optional.empty(), recovery());
+        assertEquals(new RecoveryTime(NONE, NONE), recovery());
     }
 
     @Test
@@ -79,7 +81,7 @@ final class RecoveryTest {
         op(29, ":invoke", 0, "echo", "1", "");
         nemesis(30, "start-partition", CUT_N0);
         op(34, ":info", 0, "echo", "1", "");
-        assertEquals(seconds(0, 0), recovery());
+        assertEquals(new RecoveryTime(seconds(0), NONE), recovery());
     }
 
     @Test
@@ -88,7 +90,7 @@ final class RecoveryTest {
         nemesis(20, "start", "{\"n0\" :already-running, \"n1\" :started, \"n2\" :already-running}");
         nemesis(25, "start", "{\"n0\" :already-running, \"n1\" :already-running, \"n2\" :already-running}");
         echo(26, 1, ":info", ":net-timeout");
-        assertEquals(seconds(6, 0), recovery());
+        assertEquals(new RecoveryTime(seconds(6), NONE), recovery());
     }
 
     @Test
@@ -97,13 +99,20 @@ final class RecoveryTest {
         echo(12, 1, ":info", ":net-timeout");
         echo(15, 2, ":ok", "");
         echo(18, 0, ":info", ":net-timeout");
-        assertEquals(seconds(0, 2), recovery());
+        assertEquals(new RecoveryTime(NONE, seconds(2)), recovery());
+    }
+
+    @Test
+    void aMajorityThatAnswersEachRequestNeedsNoTime() throws IOException {
+        nemesis(10, "start-partition", CUT_N0);
+        echo(15, 2, ":ok", "");
+        assertEquals(new RecoveryTime(NONE, seconds(0)), recovery());
     }
 
     @Test
     void withoutAMajorityNobodyHasToAnswer() throws IOException {
         nemesis(10, "pause", "{\"n1\" :paused, \"n2\" :paused}");
         echo(12, 0, ":info", ":net-timeout");
-        assertEquals(seconds(0, 0), recovery());
+        assertEquals(new RecoveryTime(NONE, NONE), recovery());
     }
 }
