@@ -286,6 +286,7 @@ final class CellMaker {
         SortedMap<String, String> parameters = texts(values.parameters);
         parameters.put(Parameters.WORKLOAD, workloadName);
         parameters.putAll(run);
+        Map<String, String> settings = withDefaults(its, parameters, values);
         SortedMap<String, Location> origins = new TreeMap<>();
         values.parameters.forEach((name, value) -> origins.put(name, value.at()));
         return Optional.of(new Cell(
@@ -298,19 +299,33 @@ final class CellMaker {
                 parameters,
                 seed,
                 its.timeout(),
-                expectations(its, parameters),
+                expectations(its, parameters, settings),
                 its.records(),
                 origins,
-                tunables(its, node.get(), parameters),
+                tunables(its, node.get(), settings),
                 its.report().choice(),
                 List.of(),
                 UnjudgedLimits.NONE,
                 Optional.empty()));
     }
 
+    /** Adds the options that a {@code when} asks for and the experiment leaves out, unless a scenario may set them. */
+    private static Map<String, String> withDefaults(Case its, Map<String, String> parameters, Values values) {
+        Map<String, String> all = new TreeMap<>(parameters);
+        if (its.scenario().isEmpty()) {
+            Stream.concat(
+                            its.expectations().stream().map(ExpectationReader.Group::when),
+                            Stream.of(its.tune().when()))
+                    .flatMap(when -> when.keySet().stream())
+                    .flatMap(name -> TestOption.of(name).stream())
+                    .forEach(option -> all.putIfAbsent(option.label(), values.text(option)));
+        }
+        return all;
+    }
+
     /** What can be tuned in a cell. Our programs check the first and the last value of each range, and all others. */
-    private List<Tunable> tunables(Case its, NodeSpec node, SortedMap<String, String> cellParameters) {
-        List<Tunable> tunables = its.tune().of(cellParameters);
+    private List<Tunable> tunables(Case its, NodeSpec node, Map<String, String> settings) {
+        List<Tunable> tunables = its.tune().of(settings);
         if (node instanceof NodeSpec.Program program) {
             for (Tunable tunable : tunables) {
                 Yaml.Position position =
@@ -530,12 +545,13 @@ final class CellMaker {
      * The expectations for a cell: every limit that matches it, and the last verdict. Without one, the cell should be
      * valid.
      */
-    private List<Expectation> expectations(Case its, SortedMap<String, String> cellParameters) {
+    private List<Expectation> expectations(
+            Case its, SortedMap<String, String> cellParameters, Map<String, String> settings) {
         Optional<Expectation> verdict = Optional.of(new Expectation.Verdict(CellStatus.VALID));
         List<Expectation> all = new ArrayList<>();
         String faults =
                 its.scenario().isPresent() ? "" : cellParameters.getOrDefault(TestOption.NEMESIS.label(), NO_FAULTS);
-        Map<String, String> canonical = CanonicalValues.of(cellParameters, Function.identity());
+        Map<String, String> canonical = CanonicalValues.of(settings, Function.identity());
         for (ExpectationReader.Group expectation : its.expectations()) {
             if (expectation.appliesTo(its.name(), canonical)) {
                 matched.computeIfAbsent(expectation.position().at(), first -> new LinkedHashSet<>())

@@ -50,6 +50,20 @@ final class MatrixValuesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"nemesis, none, partition", "node-count, 5, 3", "latency, 0ms, 10ms"})
+    void aLimitAlsoAppliesWhereAnOptionHasTheValueByDefault(String option, String usual, String other) {
+        String cases = "cases: [{name: a, options: {%s: %s}}, {name: b}, {name: c, options: {%s: %s}}]"
+                .formatted(option, usual, option, other);
+        String limit = "expectations: {ops: 1, when: {%s: %s}}".formatted(option, usual);
+
+        List<Cell> cells = accepted(EXPERIMENT.formatted(cases + ", " + limit)).cells();
+
+        assertEquals(
+                List.of(2, 2, 1),
+                cells.stream().map(cell -> cell.expectations().size()).toList());
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         matrix: {node-count: 3..5}   | [3, 4, 5]
         matrix: {node-count: [3..5]} | [3, 4, 5]
