@@ -92,7 +92,7 @@ record TestTable(Terminal terminal, Run run) {
                         columns, DISPENSABLE.stream().map(MetricNames::heading).toList())
                 .print(terminal, groups, maxRows, group -> style(worst(group)));
         if (areRepeated) {
-            terminal.text("  Metrics are means of the valid tests.", Style.FAINT);
+            terminal.text("  Figures of repeats are means of the valid ones, except for lost values.", Style.FAINT);
         }
     }
 

@@ -52,7 +52,7 @@ final class SummaryTest {
                   ✗ invalid     5/6  83 % (44–97)         3c             1987  0.99996     2.23      440 ms  8803 ms  0.3 ms     0
                   ✓ valid       5/5  100 % (57–100)       3d             1987  0.99996     1.08       25 ms   502 ms  0.3 ms     0
                   ✓ valid       1/1  100 % (21–100)       3e             1987  0.99996     0.36      795 ms  1840 ms  0.3 ms     0
-                  Metrics are means of the valid tests.
+                  Figures of repeats are means of the valid ones, except for lost values.
 
                   3c,seed=4: Lost 1 element: 17
                 11 of 12 tests meet their expectations.
