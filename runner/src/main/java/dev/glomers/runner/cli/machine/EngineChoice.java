@@ -54,6 +54,7 @@ public final class EngineChoice {
     /** Commands and experiments decide alone, so that the same command does the same on each machine. */
     public static final String RULE = "The default is `simulator`, unless you pass `--image` or `--maelstrom`.";
 
+    private static final String SEE_DOCTOR = "glomers doctor shows which engines can";
     private static final Path MAELSTROM_OF_IMAGE = Path.of("/opt/maelstrom");
 
     enum Name {
@@ -195,11 +196,11 @@ public final class EngineChoice {
             this(name.stored(), missing.isEmpty(), missing.isEmpty() ? summary : "", missing);
         }
 
-        private void require() {
+        private void require(String advice) {
             if (!works) {
                 throw UserError.ofMachine(
                         "Maelstrom can't run " + EngineNames.place(name).orElseThrow() + ": "
-                                + String.join("\n    ", missing) + "\n    glomers doctor shows which engines can");
+                                + String.join("\n    ", missing) + "\n    " + advice);
             }
         }
     }
@@ -303,7 +304,13 @@ public final class EngineChoice {
     }
 
     private Engine docker(Experiment experiment) {
-        docker().require();
+        Status status = docker();
+        // A variable must not take nodes out of their containers, so the user has to ask for that.
+        boolean hasLocal = !status.works() && local().works();
+        status.require(
+                hasLocal
+                        ? "--engine local uses the Maelstrom in MAELSTROM_HOME, and runs nodes without a container"
+                        : SEE_DOCTOR);
         MemoryLimits limits = memoryOption.of(experiment.memory(), MemoryLimits.shareOf(Docker.daemon()));
         GlomersImage found = Docker.image(imageName()).orElseThrow();
         boolean usesOurPrograms = experiment.cells().stream().anyMatch(cell -> cell.node() instanceof NodeSpec.Program);
@@ -312,7 +319,7 @@ public final class EngineChoice {
     }
 
     private Engine local(Experiment.MemoryRequest request) {
-        local().require();
+        local().require(SEE_DOCTOR);
         LocalMaelstrom found = LocalMaelstrom.in(maelstromDirectory().orElseThrow(), home);
         return new LocalEngine(
                 found.executable(),
