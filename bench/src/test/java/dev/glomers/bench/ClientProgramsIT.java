@@ -54,7 +54,7 @@ class ClientProgramsIT {
 
     private BenchRun bench(String command, String... flags) {
         List<String> words = new ArrayList<>(
-                List.of(command, "-w", "system.yaml", "--bin", "system.yaml", "--time-limit", "4", "--seed", "1"));
+                List.of(command, "-w", "system.yaml", "--system", "system.yaml", "--time-limit", "4", "--seed", "1"));
         words.addAll(List.of(flags));
         return BenchRun.of(directory, words);
     }

@@ -55,7 +55,7 @@ class DatabaseRequestsIT {
         Files.writeString(directory.resolve("w.yaml"), yaml);
         return BenchRun.of(
                 directory,
-                ("test -w w.yaml --bin w.yaml --time-limit 3 --rate 40 --concurrency 4 --seed 1 " + flags).strip());
+                ("test -w w.yaml --system w.yaml --time-limit 3 --rate 40 --concurrency 4 --seed 1 " + flags).strip());
     }
 
     @Tag("long")

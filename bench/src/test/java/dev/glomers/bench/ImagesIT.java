@@ -75,7 +75,7 @@ class ImagesIT {
                         "test",
                         "-w",
                         "echo",
-                        "--bin",
+                        "--system",
                         "system.yaml",
                         "--time-limit",
                         "15",

@@ -45,7 +45,7 @@ class LikeDockerIT {
                         "test",
                         "-w",
                         "echo",
-                        "--bin",
+                        "--system",
                         "system.yaml",
                         "--time-limit",
                         "12",

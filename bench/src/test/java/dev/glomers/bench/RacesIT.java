@@ -83,7 +83,7 @@ class RacesIT {
                 workload: {requests: {generate: {http: POST /next, result: $reply}}, check: unique-ids}
                 """.formatted(
                         Path.of("src/test/resources/nodes/workers.py").toAbsolutePath(), mode));
-        return "test -w w.yaml --bin w.yaml --concurrency 4 --rate 100 --time-limit 2 SEED";
+        return "test -w w.yaml --system w.yaml --concurrency 4 --rate 100 --time-limit 2 SEED";
     }
 
     @Test

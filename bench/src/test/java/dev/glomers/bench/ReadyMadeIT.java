@@ -67,7 +67,7 @@ class ReadyMadeIT {
                 """.formatted(
                         use, image.isEmpty() ? "" : ", image: " + image, PYTHON, CLIENT));
         Files.writeString(directory.resolve("kill.txt"), """
-                test -w system.yaml --bin system.yaml
+                test -w system.yaml --system system.yaml
                 0 client 0 add 1
                 4000 kill db
                 4100 start db

@@ -39,7 +39,7 @@ class SchemaFilesIT {
                   check: set
                 """.formatted(use, use.equals("postgres") ? use : "mysql"));
         Files.writeString(directory.resolve("ops.txt"), """
-                test -w w.yaml --bin w.yaml
+                test -w w.yaml --system w.yaml
                 0 client 0 add 7
                 1000 client 0 notes nil
                 2000 client 0 read nil

@@ -46,7 +46,7 @@ class ServicesIT {
     private BenchRun test(String services, String... flags) throws IOException {
         Files.writeString(directory.resolve("system.yaml"), "services:\n" + services);
         List<String> words = new ArrayList<>(
-                List.of("test", "-w", "echo", "--bin", "system.yaml", "--time-limit", "4", "--seed", "1"));
+                List.of("test", "-w", "echo", "--system", "system.yaml", "--time-limit", "4", "--seed", "1"));
         words.addAll(List.of(flags));
         return BenchRun.of(directory, words);
     }
@@ -255,7 +255,7 @@ class ServicesIT {
                         ? "compose: compose.yaml\n" + services.replace("TRIES", "3")
                         : services.replace("    image: none\n", "").replace("TRIES", "9"));
 
-        BenchRun run = BenchRun.of(directory, "test -w read.yaml --bin system.yaml --time-limit 1 --startup-timeout 5");
+        BenchRun run = BenchRun.of(directory, "test -w read.yaml --system system.yaml --time-limit 1 --startup-timeout 5");
 
         assertTrue(run.history().clientOps().anyMatch(op -> op.type() == OpType.OK), run::toString);
     }

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Nodes see a date at which their certificates and files work, and a saved test keeps its date. */
 class StartDateIT {
     private static final Instant FIRST_DATE = Instant.parse("2023-11-14T22:13:20Z");
-    private static final String TEST = "test -w system.yaml --bin system.yaml --seed 1";
+    private static final String TEST = "test -w system.yaml --system system.yaml --seed 1";
 
     @TempDir
     Path directory;

@@ -39,7 +39,7 @@ class WebVerdictsIT {
             2100 client 0 submit 2
             12000 client 0 done nil {:final? true}
             """;
-    private static final String FLAGS = " -w w.yaml --bin w.yaml --time-limit 2 --rate 20 --seed 1 ";
+    private static final String FLAGS = " -w w.yaml --system w.yaml --time-limit 2 --rate 20 --seed 1 ";
 
     @TempDir
     Path directory;
@@ -231,7 +231,7 @@ class WebVerdictsIT {
                   publisher: {command: [/usr/bin/python3, client.py]}
                 workload: {client: publisher, operations: [add, read], check: set}
                 """.formatted(APP));
-        BenchRun run = BenchRun.of(directory, "test -w w.yaml --bin w.yaml --time-limit 2 --seed 1");
+        BenchRun run = BenchRun.of(directory, "test -w w.yaml --system w.yaml --time-limit 2 --seed 1");
         assertShows(run, Bench.INVALID, "What happened to 6: publisher's call succeeded at");
         assertFalse(run.console().contains("publisher acknowledged")
                 || run.console().contains("publisher's reads"));

@@ -33,7 +33,7 @@ class FirstBootIT {
     }
 
     private String logOfApp() {
-        String command = "test -w system.yaml --bin system.yaml --seed 1";
+        String command = "test -w system.yaml --system system.yaml --seed 1";
         return BenchRun.of(directory, List.of(command.split(" ", -1))).text("node-logs/app.log");
     }
 }

@@ -78,7 +78,7 @@ class PythonBytecodeIT {
 
     /** What the server has said in each of its starts. */
     private List<String> starts(String... flags) {
-        Stream<String> test = Stream.of("test", "-w", "system.yaml", "--bin", "system.yaml", "--seed", "1");
+        Stream<String> test = Stream.of("test", "-w", "system.yaml", "--system", "system.yaml", "--seed", "1");
         return BenchRun.of(directory, Stream.concat(test, Stream.of(flags)).toList())
                 .text("node-logs/app.log")
                 .lines()

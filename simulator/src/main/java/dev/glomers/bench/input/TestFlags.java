@@ -1,6 +1,5 @@
 package dev.glomers.bench.input;
 
-import dev.glomers.bench.input.compat.DisguisedNodes;
 import dev.glomers.bench.plan.TestOption;
 import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.support.Nearest;
@@ -247,15 +246,14 @@ public final class TestFlags {
         if (bin != null && program != null) {
             throw new InvalidTestException("Expected either --bin FILE or --program NAME, found both");
         }
-        if (bin != null && !DisguisedNodes.isSystem(bin.toString())) {
+        if (bin != null) {
             return new NodeChoice.Executable(bin, Optional.ofNullable(cwd), new TreeMap<>(environment));
         }
         if (cwd != null || !environment.isEmpty()) {
             throw new InvalidTestException("Expected --bin FILE beside --cwd or --env, found no executable");
         }
-        Path services = system != null ? system : bin;
-        if (services != null) {
-            return new NodeChoice.Services(new SystemFile(directory.resolve(services)));
+        if (system != null) {
+            return new NodeChoice.Services(new SystemFile(directory.resolve(system)));
         }
         return program == null ? null : new NodeChoice.Program(program);
     }

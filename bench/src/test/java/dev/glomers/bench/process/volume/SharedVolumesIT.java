@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Nodes work together through volumes. The service {@code client} ends each test by its exit. */
 class SharedVolumesIT {
     private static final List<String> TEST =
-            List.of("test", "-w", "system.yaml", "--bin", "system.yaml", "--seed", "1");
+            List.of("test", "-w", "system.yaml", "--system", "system.yaml", "--seed", "1");
 
     private static Path image;
 

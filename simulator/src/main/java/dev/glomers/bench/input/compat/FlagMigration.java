@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 
 /**
  * Brings stored flags into the current form. It removes {@code --first-boot}, which had no effect, follows {@link
- * MovedExamples}, and adds the fault model and the date that their release left unstated. In each method, relative paths start
- * in the given directory.
+ * MovedExamples}, names services with {@code --system}, and adds the fault model and the date that their release left unstated.
+ * In each method, relative paths start in the given directory.
  */
 public final class FlagMigration {
     private FlagMigration() {}
@@ -47,7 +47,15 @@ public final class FlagMigration {
 
     private static List<String> withCurrentNames(List<String> stored, Path directory) {
         List<String> words = new ArrayList<>(stored);
-        ofTest(words).removeIf("--first-boot"::equals);
+        List<String> own = ofTest(words);
+        own.removeIf("--first-boot"::equals);
+        for (int i = 0; i < own.size(); i++) {
+            String[] parts = own.get(i).split("=", 2);
+            String value = parts.length == 2 ? parts[1] : i + 1 < own.size() ? own.get(i + 1) : "";
+            if (parts[0].equals("--bin") && DisguisedNodes.isSystem(value)) {
+                own.set(i, own.get(i).replaceFirst("--bin", "--system"));
+            }
+        }
         words.replaceAll(word -> word.contains("/") ? MovedExamples.current(word, directory) : word);
         return words;
     }

@@ -10,6 +10,11 @@ public final class HuntRows {
 
     private HuntRows() {}
 
+    /** The key under which known-failures.yaml accepts a hunt's finds. Releases without CPU times had no signatures either. */
+    public static String keyOfKnownFailure(long spentCpuMs) {
+        return spentCpuMs == 0 ? "kind" : "signature";
+    }
+
     /** Adds the columns that the row's release did not write. Any other row stays as it is, also a damaged one. */
     public static String[] current(String[] row, int headerWidth) {
         // A resumed hunt adds rows of its own width to the file of an older one.

@@ -7,6 +7,7 @@ import dev.glomers.runner.archive.DirectoryName;
 import dev.glomers.runner.archive.HuntFailure;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.IfReadable;
+import dev.glomers.runner.archive.compat.HuntRows;
 import dev.glomers.runner.report.CellFiles;
 import dev.glomers.runner.report.command.FailureHints;
 import dev.glomers.runner.report.command.RerunCommands;
@@ -127,10 +128,10 @@ public record ReportedFailure(HuntRecord hunt, HuntFailure find) {
         return commands;
     }
 
-    /** The entries for known-failures.yaml. A find of an older archive has only a kind. */
+    /** The entries for known-failures.yaml. */
     public String entry() {
         LocalDate since = hunt.manifest().run().start().atZone(ZoneOffset.UTC).toLocalDate();
-        String key = hunt.spentCpuMs() == 0 ? "kind" : "signature";
+        String key = HuntRows.keyOfKnownFailure(hunt.spentCpuMs());
         return find.names().stream()
                 .map(signature -> "- cell: %s%n  %s: %s%n  why: the reason, or a link to it%n  since: %s%n"
                         .formatted(yaml(find.cell()), key, yaml(signature), since))
