@@ -29,8 +29,8 @@ record ActionContradiction(List<Call<Action>> calls, int index, Object initial, 
         return switch (op.f()) {
             case "read" -> "read " + value;
             case "get" -> "got " + value;
-            case "dequeue" -> "dequeued " + value;
-            case "pop" -> "popped " + value;
+            case "dequeue" -> Models.EMPTY.equals(op.value()) ? "found the queue empty" : "dequeued " + value;
+            case "pop" -> Models.EMPTY.equals(op.value()) ? "found the stack empty" : "popped " + value;
             case "acquire" -> "acquired the lock";
             case "release" -> "released the lock";
             default -> "completed " + op.f() + " " + value;
@@ -55,7 +55,7 @@ record ActionContradiction(List<Call<Action>> calls, int index, Object initial, 
             }
             return repeated(op.f(), op.f().equals("acquire") ? "release" : "acquire");
         }
-        if (!(initial instanceof Collection<?> first) || op.value() == null) {
+        if (!(initial instanceof Collection<?> first) || op.value() == null || Models.EMPTY.equals(op.value())) {
             return Optional.empty();
         }
         if (op.f().equals("read") && op.value() instanceof Collection<?> shown) {

@@ -25,6 +25,9 @@ public final class Models {
     /** Stands for a null that is a value of a register. */
     static final Object NIL = Symbol.of("nil");
 
+    /** The result of a removal that has found a queue or a stack empty. */
+    static final Object EMPTY = Symbol.of("empty");
+
     private Models() {}
 
     /** {@code read}, {@code write} and {@code cas} of {@code [expected replacement]}; initially empty. */
@@ -110,12 +113,12 @@ public final class Models {
                 value -> Optional.of(new ArrayList<>(collection(value))));
     }
 
-    /** {@code enqueue} of an element, and {@code dequeue} of the oldest one; initially empty. */
+    /** {@code enqueue} of an element, and {@code dequeue} of the oldest one or of the symbol {@code empty}; initially empty. */
     public static Model<List<Object>, Action> fifoQueue() {
         return row("enqueue", "dequeue", true);
     }
 
-    /** {@code push} of an element, and {@code pop} of the newest one; initially empty. */
+    /** {@code push} of an element, and {@code pop} of the newest one or of the symbol {@code empty}; initially empty. */
     public static Model<List<Object>, Action> stack() {
         return row("push", "pop", false);
     }
@@ -126,8 +129,11 @@ public final class Models {
                 return Optional.of(with(row, known(action)));
             }
             requireOneOf(action, put, take);
+            if (row.isEmpty()) {
+                return EMPTY.equals(action.value()) ? Optional.of(row) : Optional.empty();
+            }
             int next = isFirstTaken ? 0 : row.size() - 1;
-            return !row.isEmpty() && (action.value() == null || action.value().equals(row.get(next)))
+            return action.value() == null || action.value().equals(row.get(next))
                     ? Optional.of(without(row, next))
                     : Optional.empty();
         });
@@ -183,7 +189,8 @@ public final class Models {
                 RegisterAccess step = RegisterAccess.of(each);
                 if (step.isWrite()) {
                     now.put(step.key(), step.value());
-                } else if (step.value() != null && !step.value().equals(now.get(step.key()))) {
+                } else if (step.value() != null
+                        && !step.value().equals(Objects.requireNonNullElse(now.get(step.key()), NIL))) {
                     return Optional.empty();
                 }
             }

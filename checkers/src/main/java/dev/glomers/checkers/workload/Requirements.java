@@ -131,11 +131,11 @@ public final class Requirements {
         };
     }
 
-    /** An element left a queue or a stack. Needs {@link Views#emptyAsRefusal}. */
+    /** An element left a queue or a stack. Needs {@link Views#emptyAsRefusal} or {@link Views#emptyAsObservation}. */
     public static Requirement elementTaken(String take) {
         return Requirement.of(
-                history ->
-                        hasOk(history, take) || oks(history, "drain").anyMatch(op -> !JsonValues.isEmpty(op.value())),
+                history -> oks(history, take).anyMatch(op -> !Views.EMPTY.equals(op.value()))
+                        || oks(history, "drain").anyMatch(op -> !JsonValues.isEmpty(op.value())),
                 "No " + take + " ever returned an element, so nothing shows that elements are stored",
                 "");
     }
@@ -147,7 +147,8 @@ public final class Requirements {
                 && parts.size() > 1
                 && parts.get(0) instanceof Keyword function
                 && reads.contains(function)
-                && !JsonValues.isEmpty(parts.get(parts.size() - 1));
+                && !JsonValues.isEmpty(parts.get(parts.size() - 1))
+                && !Views.NULL.equals(parts.get(parts.size() - 1));
         return Requirement.of(
                 history -> history.clientOps()
                         .anyMatch(op -> op.type() == OpType.OK && JsonValues.contains(op.value(), isObservation)),

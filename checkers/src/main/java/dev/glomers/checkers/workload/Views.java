@@ -23,7 +23,9 @@ public final class Views {
     private static final Keyword ANSWERS = Keyword.of("answers");
     private static final Keyword KEY_DOES_NOT_EXIST = Keyword.of("key-does-not-exist");
     /** Stands for a null that is a real value, since the models of linearizability take null for an unknown value. */
-    private static final Symbol NULL = Symbol.of("nil");
+    static final Symbol NULL = Symbol.of("nil");
+    /** What the models of a queue and a stack take for the result of a removal that has found no element. */
+    static final Symbol EMPTY = Symbol.of("empty");
 
     private Views() {}
 
@@ -49,11 +51,14 @@ public final class Views {
      */
     public static UnaryOperator<History> absentAs(String role, @Nullable Object initial) {
         return history -> changed(history, op -> {
-            boolean isNotFound = op.type() == OpType.FAIL
-                    && KEY_DOES_NOT_EXIST.equals(Edn.at(op.extra().get(ERROR), 0));
-            boolean isAbsent = op.f().equals(role) && (isNotFound || op.type() == OpType.OK && op.value() == null);
+            boolean isAbsent = op.f().equals(role) && (isNotFound(op) || op.type() == OpType.OK && op.value() == null);
             return isAbsent ? withType(op, OpType.OK).withValue(initial) : op;
         });
+    }
+
+    private static boolean isNotFound(Op op) {
+        return op.type() == OpType.FAIL
+                && KEY_DOES_NOT_EXIST.equals(Edn.at(op.extra().get(ERROR), 0));
     }
 
     /** An op that returns all elements of a collection may return null or <code>{}</code> if there are none. */
@@ -70,14 +75,41 @@ public final class Views {
      * value.
      */
     public static UnaryOperator<History> emptyAsRefusal(String put, String take) {
+        return whereEmpty(put, take, op -> op.type() == OpType.FAIL ? op : withType(op, OpType.FAIL));
+    }
+
+    /** For the models of linearizability, such an op has also observed that there was no element. */
+    public static UnaryOperator<History> emptyAsObservation(String put, String take) {
+        return whereEmpty(put, take, op -> withType(op, OpType.OK).withValue(EMPTY));
+    }
+
+    private static UnaryOperator<History> whereEmpty(String put, String take, UnaryOperator<Op> change) {
         return history -> {
             Set<@Nullable Object> elements = Requirements.sentValues(history, put);
-            return changed(
-                    history,
-                    op -> op.isOk(take) && JsonValues.isEmpty(op.value()) && !elements.contains(op.value())
-                            ? withType(op, OpType.FAIL)
-                            : op);
+            return changed(history, op -> {
+                boolean isEmpty = op.isOk(take) && JsonValues.isEmpty(op.value()) && !elements.contains(op.value());
+                return isEmpty || (op.f().equals(take) && isNotFound(op)) ? change.apply(op) : op;
+            });
         };
+    }
+
+    /** A read of null in a successful transaction has observed that its key has no value. Needs {@link #microOps}. */
+    public static History nullReadsAsObservations(History history) {
+        return changed(
+                history,
+                op -> op.type() == OpType.OK && op.value() instanceof List<?> operations
+                        ? op.withValue(operations.stream().map(Views::withNullRead).toList())
+                        : op);
+    }
+
+    private static @Nullable Object withNullRead(@Nullable Object operation) {
+        return operation instanceof List<?> parts
+                        && parts.size() == 3
+                        && parts.get(0) instanceof Keyword function
+                        && List.of("r", "read").contains(function.name())
+                        && parts.get(2) == null
+                ? Arrays.<@Nullable Object>asList(function, parts.get(1), NULL)
+                : operation;
     }
 
     /** Lets the models of linearizability handle null as an element that clients put in, take out and read. */

@@ -99,7 +99,9 @@ public enum ObjectModel {
     MULTI_REGISTER(
             () -> Linearizability.of(Models.multiRegister()),
             DataType.TRANSACTIONS,
-            object -> object.viewing(Views::microOps).needing(Requirements.transactionObserved()),
+            object -> object.viewing(Views::microOps)
+                    .viewing(Views::nullReadsAsObservations)
+                    .needing(Requirements.transactionObserved()),
             "txn");
 
     final Supplier<Linearizability<?, Action>> checker;
@@ -156,7 +158,7 @@ public enum ObjectModel {
     }
 
     private static Guarantee row(Guarantee object, String put, String take) {
-        return object.viewing(Views.emptyAsRefusal(put, take))
+        return object.viewing(Views.emptyAsObservation(put, take))
                 .viewing(Views.nullAsElement(put, take))
                 .needing(acknowledged(put))
                 .needing(elementTaken(take));

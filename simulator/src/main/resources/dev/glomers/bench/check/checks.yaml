@@ -532,9 +532,7 @@ checks:
       For most models, a read must follow an acknowledged write. A register needs no read if one `cas` succeeded and
       another failed. A queue or a stack must return an element. For a mutex, a client must ask for it while another
       client holds it.
-    misses: >-
-      A lost write goes unnoticed if nobody reads its key again. A queue or a stack may wrongly claim to be empty, and a
-      `multi-register` may wrongly return null.
+    misses: A lost write goes unnoticed if nobody reads its key again.
     anomalies: [nonlinearizable, empty-read]
     node: lin-kv
     example: |
@@ -797,7 +795,7 @@ models:
   text: A string that starts empty. `put` replaces the string, `append` extends it, and `get` returns it.
   multi-register: >-
     Several registers that transactions read and write. Each `txn` is an atomic list of `[read, KEY, VALUE]` and
-    `[write, KEY, VALUE]`. A read of null is accepted at any time.
+    `[write, KEY, VALUE]`. In a workload, a read of null has found no value. In a history from Knossos, its result is unknown.
 
 assumptions:
   writes-follow-reads: >-
