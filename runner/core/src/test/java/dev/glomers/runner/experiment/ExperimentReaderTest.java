@@ -221,11 +221,11 @@ final class ExperimentReaderTest {
             expectations:
               - verdict: any
               - {msgs-per-op: "< 30", cases: [a]}
-              - {msgs-per-op: "< 20", when: {node-count: [5, 6]}}
+              - {msgs-per-op: "< 20", when: {node-count: [6, 7]}}
             cases:
               - name: a
               - name: b
-                options: {node-count: 5}
+                options: {node-count: 6}
             """);
 
         assertEquals(
