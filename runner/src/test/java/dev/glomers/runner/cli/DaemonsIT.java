@@ -277,6 +277,20 @@ final class DaemonsIT {
     }
 
     @Test
+    void withoutDockerTheEngineNamesTheLocalMaelstromAndDoesNotUseIt() throws Exception {
+        Path home = Files.createDirectory(folder.resolve("home"));
+        Files.writeString(home.resolve("HARNESS"), "bench 1");
+        Files.createSymbolicLink(home.resolve("maelstrom"), Path.of("/bin/sh"));
+        Map<String, String> environment =
+                Map.of("DOCKER_HOST", "unix://" + folder.resolve("none.sock"), "MAELSTROM_HOME", home.toString());
+
+        Ended run = glomers(environment, "run", "x.yaml", "--engine", "maelstrom");
+
+        assertEquals(3, run.exitCode(), run.output());
+        assertTrue(run.output().contains("--engine local uses the Maelstrom in MAELSTROM_HOME"), run.output());
+    }
+
+    @Test
     void withTlsButWithoutCertificatesTheEngineSaysWhy() throws Exception {
         Map<String, String> environment = Map.of("DOCKER_TLS_VERIFY", "1");
 

@@ -78,6 +78,7 @@ public final class ArchiveIndex {
         config.setCacheSize(-(256 << 10));
         config.setTempStore(SQLiteConfig.TempStore.MEMORY);
         try (Connection connection = config.createConnection("jdbc:sqlite:" + file)) {
+            TimeCollation.addTo(connection);
             IndexWriter.update(connection, archive, problems);
         }
     }
@@ -91,6 +92,7 @@ public final class ArchiveIndex {
         config.setPragma(SQLiteConfig.Pragma.LIMIT_ATTACHED, "0");
         try (Connection connection = config.createConnection("jdbc:sqlite:" + file);
                 Statement statement = connection.createStatement()) {
+            TimeCollation.addTo(connection);
             TimeLiterals.warning(sql).ifPresent(sink::warning);
             if (!statement.execute(sql)) {
                 throw new SQLException("a query begins with select, with or values");

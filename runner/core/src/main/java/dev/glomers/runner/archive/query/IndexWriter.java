@@ -40,7 +40,7 @@ final class IndexWriter {
     private static final int MAX_PARAMETERS = 1000;
 
     /** Increase this if the meaning of a column changes. New columns are detected without it. */
-    private static final int FORM = 4;
+    private static final int FORM = 5;
     /** How many runs to read before they are written. This keeps all cores busy, and limits the memory. */
     private static final int AT_A_TIME = 64;
     /** Parameters that are names even if they look like numbers. */
@@ -295,12 +295,18 @@ final class IndexWriter {
 
     /** Updates the views, because {@code cells} has a column for each parameter. */
     private void finish() throws SQLException {
-        String parameters = parameterColumns.values().stream()
-                .map(column -> ", cell." + quoted(column))
+        String parameters = parameterColumns.entrySet().stream()
+                .map(each -> ", " + inView(each.getKey(), each.getValue()))
                 .collect(Collectors.joining());
         execute(WordTable.text(IndexWriter.class, "views.sql")
                 .replace("$parameters", parameters)
                 .replace("$metrics", metrics("cell.", "")));
+    }
+
+    private static String inView(String parameter, String column) {
+        boolean mayHaveTimes = TestOption.of(parameter).isEmpty() && !NAMES.contains(parameter);
+        return "cell." + quoted(column)
+                + (mayHaveTimes ? " collate " + TimeCollation.NAME + " as " + quoted(column) : "");
     }
 
     /** Whether this is a name such as 0123, which is not 123. SQLite would store it as a number. */

@@ -15,6 +15,7 @@ drop view if exists faults;
 --   can explain a miss, and `none` without expectations. The column `missed` lists the expectations that were not met.
 -- - Each parameter has a column, in lower case and with underscores, such as `node_count`. If the name is taken, it
 --   gets a prefix, as in `param_seed`. A time is a number in the unit of its option, so write `latency = 100`.
+--   An argument of a node keeps its unit, and is compared by its length, as in `flush_interval < '1s'`.
 -- - Each metric has a column, such as `stable_latency_max`. It is null if the test did not measure the metric.
 -- - `seed`, `exit_code`, `started`, `duration_s`, `explanation` and `warnings` are the same as in `cells.csv`, but
 --   texts are cut off after 2,000 characters.

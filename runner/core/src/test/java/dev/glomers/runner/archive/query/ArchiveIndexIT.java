@@ -114,6 +114,20 @@ final class ArchiveIndexIT {
     }
 
     @Test
+    void theTimesOfANodeAreComparedByTheirLength() {
+        run(
+                "trial",
+                Stream.of("never", "100ms", "1s", "20ms")
+                        .map(time -> SampleCells.at(Map.of("flush-interval", time)))
+                        .toArray(SampleCells[]::new));
+
+        assertEquals(
+                List.of(row("20ms"), row("100ms"), row("1s"), row("never")),
+                ask("select flush_interval from cells group by 1"));
+        assertEquals(List.of(row("20ms")), ask("select flush_interval from cells where flush_interval < '0.1s'"));
+    }
+
+    @Test
     void everyCellOfEveryRunIsThereWithItsFigures() {
         Run broadcast = Archive.read(SampleRuns.broadcast(archive()));
         Run suite = Archive.read(SampleRuns.gossipGlomers(archive()));
