@@ -280,7 +280,7 @@ final class DaemonsIT {
     void withoutDockerTheEngineNamesTheLocalMaelstromAndDoesNotUseIt() throws Exception {
         Path home = Files.createDirectory(folder.resolve("home"));
         Files.writeString(home.resolve("HARNESS"), "bench 1");
-        Files.createSymbolicLink(home.resolve("maelstrom"), Path.of("/bin/sh"));
+        assertTrue(Files.createFile(home.resolve("maelstrom")).toFile().setExecutable(true));
         Map<String, String> environment =
                 Map.of("DOCKER_HOST", "unix://" + folder.resolve("none.sock"), "MAELSTROM_HOME", home.toString());
 
