@@ -46,7 +46,7 @@ public final class OptionEntries {
         if (option == TestOption.NETWORK) {
             return "only without Docker";
         }
-        List<String> values = List.of(option.defaultValue());
+        List<String> values = option.isSwitch() ? List.of("true") : List.of(option.defaultValue());
         if (option.domain() instanceof OptionDomain.OneOf choice) {
             values = choice.names();
         } else if (option.domain() instanceof OptionDomain.SomeOf choices) {
@@ -58,6 +58,10 @@ public final class OptionEntries {
         if (supported.isEmpty()) {
             return "no";
         }
-        return supported.size() == values.size() ? "yes" : "only " + codes(supported);
+        boolean needsPatch = supported.stream().anyMatch(value -> !option.isInMaelstrom(value, List::of));
+        if (supported.size() < values.size()) {
+            return "only " + codes(supported) + (needsPatch ? ", some of them with our patch" : "");
+        }
+        return needsPatch ? "with our patch" : "yes";
     }
 }
