@@ -7,6 +7,7 @@ The exit code of replay and reproduce is 0 if each bug has shown, and 1 if not. 
 import argparse
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -81,8 +82,9 @@ def reproduce(find: Find, workplace: Workplace) -> bool:
     return workplace.run("sh", "-c", find.without_glomers).returncode == 0
 
 
-def show(names: list[str], attempt: Callable[[Find, Workplace], bool], glomers: Path) -> int:
-    finds = {find.name: (system, find) for system in read_hunted_systems() for find in system.finds}
+def show(names: list[str], attempt: Callable[[Find, Workplace], bool], glomers: Path, shard: slice) -> int:
+    systems = [system for system in read_hunted_systems() if system.finds]
+    finds = {find.name: (system, find) for system in systems[shard] for find in system.finds}
     for name in names:
         if name not in finds:
             raise BadFile(f"There is no find {name}. Choose from: {', '.join(finds)}")
@@ -127,12 +129,21 @@ def run_in(name: str, command: list[str], glomers: Path) -> int:
     return Workplace(read_hunted_system(file), glomers).run(*command).returncode
 
 
+def parse_shard(text: str) -> slice:
+    match = re.fullmatch(r"([0-9]+)/([0-9]+)", text)
+    if not match or not 1 <= int(match[1]) <= int(match[2]):
+        raise argparse.ArgumentTypeError(f"found {text}; expected a shard and the number of shards, such as 1/2")
+    return slice(int(match[1]) - 1, None, int(match[2]))
+
+
 def create_parser() -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--glomers", type=Path, default=PROJECT / "glomers", metavar="PATH", help="default: that of this checkout")
     add = parser.add_subparsers(dest="action", required=True).add_parser
     for action, text in ("replay", "replay the scenarios of finds"), ("reproduce", "show finds without Glomers, on the real clock"):
-        add(action, help=text).add_argument("finds", nargs="*", metavar="FIND", help="default: all")
+        each = add(action, help=text)
+        each.add_argument("finds", nargs="*", metavar="FIND", help="default: all")
+        each.add_argument("--shard", type=parse_shard, default="1/1", metavar="I/N", help="take only every Nth system, from the Ith")
     hunt = add("hunt", help="hunt in a system; further arguments go to glomers hunt")
     execute = add("exec", help="run a command, such as glomers shrink, in a system's directory and with its packages")
     for each in hunt, execute:
@@ -151,9 +162,9 @@ def perform(arguments: argparse.Namespace) -> int:
     glomers = arguments.glomers.absolute()
     match arguments.action:
         case "replay":
-            return show(arguments.finds, replay, glomers)
+            return show(arguments.finds, replay, glomers, arguments.shard)
         case "reproduce":
-            return show(arguments.finds, reproduce, glomers)
+            return show(arguments.finds, reproduce, glomers, arguments.shard)
         case "hunt":
             return run_in(arguments.system, ["glomers", "hunt", "experiment.yaml", *arguments.options], glomers)
         case "exec":

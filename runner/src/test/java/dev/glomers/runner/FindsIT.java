@@ -4,7 +4,6 @@ import static dev.glomers.bench.needs.Need.needs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.glomers.bench.needs.Need;
 import java.io.IOException;
@@ -14,18 +13,13 @@ import java.nio.file.Path;
 import java.util.List;
 import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The pages in results/studies/finds have the experiments that they name, and these still show their bugs. */
+/** The pages in results/studies/finds have the experiments that they name. */
 final class FindsIT {
     private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
     private static final String PYTHON = "/usr/bin/python3";
-    private static final int COULD_NOT_RUN = 3;
-    /** {@code .ci/run --release} installs all systems and sets this property, so that nothing can skip the replays. */
-    private static final boolean MAY_SKIP = !Boolean.getBoolean("glomers.require-finds");
 
     private record Ended(int exitCode, String output) {}
 
@@ -40,9 +34,7 @@ final class FindsIT {
 
     @BeforeEach
     void needsPython() {
-        if (MAY_SKIP) {
-            needs(Need.PYTHON);
-        }
+        needs(Need.PYTHON);
     }
 
     @Test
@@ -70,20 +62,5 @@ final class FindsIT {
         for (String subject : List.of("jgroups-raft-read-commits.txt", "stray.md", "finds.py table")) {
             assertTrue(check.output().contains(subject), check.output());
         }
-    }
-
-    @Test
-    @Tag("long")
-    @Tag("release")
-    @Timeout(3600)
-    void everyScenarioShowsItsBug() throws Exception {
-        if (MAY_SKIP) {
-            needs(Need.NAMESPACES);
-        }
-
-        Ended replay = finds(PROJECT, "replay");
-
-        assumeFalse(MAY_SKIP && replay.exitCode() == COULD_NOT_RUN, replay.output());
-        assertEquals(0, replay.exitCode(), replay.output());
     }
 }
