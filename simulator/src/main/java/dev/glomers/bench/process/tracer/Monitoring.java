@@ -24,7 +24,7 @@ public record Monitoring(
         String nodeId, Duration computeLimit, Optional<SyscallRecords> records, Optional<Path> usedFiles) {
 
     /** In the list of used files, this entry says that the real clock or the machine may have decided the result. */
-    public static final String CHANCE = "?";
+    public static final String CHANCE = "!";
 
     /** The letter of a path that a node has only looked up. */
     private static final String LOOKED_UP = "a";
