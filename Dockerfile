@@ -17,7 +17,7 @@ ARG MAELSTROM_SHA256=301ec71d6b12af0d765edb413f5cf5aa1046b5609bd4e31376a0b549548
 
 FROM ${BASE} AS java
 COPY docker/install-packages /usr/local/sbin/
-# This stays the default Java if PACKAGES adds a newer one for nodes.
+# This stays the default Java where a later stage adds a newer one for nodes.
 RUN install-packages openjdk-21-jre-headless \
  && update-alternatives --set java "$(readlink -f /usr/bin/java)"
 # "glomers image build" finds the stages that earlier builds left by this label, and removes them.
@@ -110,7 +110,13 @@ FROM base AS maelstrom
 # git: Jepsen calls it at the start of every test. gnuplot, graphviz: its plots, and the verdict depends on them.
 # procps: Maelstrom 0.2.5 pauses nodes with its kill.
 # The others build and run the node in a fresh clone, for the docker run line on the page of a test.
-RUN install-packages git gnuplot-nox graphviz procps golang-go make maven openjdk-21-jdk-headless python3
+# Nodes get Java 25. JDK 21 stays the default for builds, since older versions of Gradle, Kotlin and Lombok fail on 25, and Glomers
+# takes the newer one for a project that asks for it. Only jlink reads the jmods, which are most of what a JDK adds to its runtime.
+RUN javac=$(dirname "$(readlink -f /usr/bin/java)")/javac \
+ && install-packages git gnuplot-nox graphviz procps golang-go make maven openjdk-21-jdk-headless openjdk-25-jdk-headless python3 \
+ && update-alternatives --set javac "$javac" \
+ && rm -rf /usr/lib/jvm/*/jmods \
+ && ln -s /usr/lib/jvm/java-25-openjdk-* /opt/java-of-nodes
 COPY --from=release /opt/maelstrom /opt/maelstrom
 COPY --from=parts /opt/glomers /opt/glomers
 RUN /opt/glomers/docker/prepare-maelstrom

@@ -80,7 +80,7 @@ record ContainerLaunch(Launch.AsProcess process) {
         UnaryOperator<Path> seen =
                 path -> mounts.map(all -> all.inContainer(path)).orElse(path);
         List<String> command = java().map(java ->
-                        words(JavaCommand.JAVA, java.withPaths(base(), seen).arguments()))
+                        words(javaInImage(java), java.withPaths(base(), seen).arguments()))
                 .or(() -> interpreter().map(interpreter -> interpreter.inImage(seen)))
                 .orElseGet(() -> words(programIn(seen).toString(), process.arguments()));
         // A relative path leads to the same file, because the mounts keep their places among each other.
@@ -96,6 +96,14 @@ record ContainerLaunch(Launch.AsProcess process) {
                         .to(command.stream().skip(1).map(text).toList()),
                 set(Launch.AsProcess::directory).to(process.directory().map(seen)),
                 set(Launch.AsProcess::environment).to(environment));
+    }
+
+    /** The previews of a release exist only in that release, so the newer Java of nodes would refuse such a class. */
+    private String javaInImage(JavaCommand java) {
+        boolean needsOlderJava = java.mainClass(base())
+                .filter(main -> main.usesPreview() && main.release() == ImagePaths.JAVA_RELEASE)
+                .isPresent();
+        return needsOlderJava ? ImagePaths.JAVA : JavaCommand.JAVA;
     }
 
     private Path programIn(UnaryOperator<Path> seen) {

@@ -10,18 +10,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What is really in an image: the SHA-256 of our files, and the JDK that runs nodes. Each is empty if the image lacks
+ * What is really in an image: the SHA-256 of our files, and the JDK that runs our programs. Each is empty if the image lacks
  * it. Labels can't tell, since {@code docker build} sets none for the jars, and an image inherits those of its base
  * whatever it replaces.
  *
  * @param patchProblem why our patch does not apply to the image's Maelstrom
+ * @param javaOfNodes the version of Java that users' nodes get, if that is not the one of our programs
  */
 record ImageContents(
         Optional<String> nodeJar,
         Optional<String> benchJar,
         Optional<String> patch,
         Optional<String> patchProblem,
-        Optional<String> jdk) {
+        Optional<String> jdk,
+        Optional<String> javaOfNodes) {
     /** The name that sha256sum prints for its standard input. */
     private static final String STDIN = "-";
 
@@ -29,9 +31,12 @@ record ImageContents(
     private static final String PATCH_SCRIPT = "sources=$(find " + ImagePaths.ABOVE_PATCH + " -name '*"
             + MaelstromPatch.SOURCES + "' | LC_ALL=C sort); [ -z \"$sources\" ] || cat $sources | sha256sum";
 
-    /** Chooses the JVM as the launcher of nodes does. */
+    private static final String RELEASE_FILE = ImagePaths.JAVA_OF_NODES + "/release";
+
+    /** Chooses the JVMs as the launcher of our programs and {@code docker/maelstrom} do. */
     private static final String SCRIPT =
             "sha256sum \"$@\"; " + PATCH_SCRIPT + "; grep -Hs . " + ImagePaths.PATCH_PROBLEM
+                    + "; [ -n \"$JAVA_HOME\" ] || grep -Hs . " + RELEASE_FILE
                     + "; \"${JAVA_HOME:+$JAVA_HOME/bin/}java\" -XX:-UsePerfData -XshowSettings:properties -version";
 
     /** Starts a container, which takes a second. */
@@ -53,12 +58,14 @@ record ImageContents(
                 hash(ImagePaths.BENCH_JAR, output),
                 hash(STDIN, output),
                 find("^" + Pattern.quote(ImagePaths.PATCH_PROBLEM) + ":(.+)$", output),
-                vm.isPresent() && version.isPresent() ? Optional.of(vm.get() + " " + version.get()) : Optional.empty());
+                vm.isPresent() && version.isPresent() ? Optional.of(vm.get() + " " + version.get()) : Optional.empty(),
+                find("^" + Pattern.quote(RELEASE_FILE) + ":JAVA_VERSION=\"([0-9]{2,3})", output));
     }
 
     /** Why the image can't run a class that was compiled for this version of Java; empty if it can. */
     Optional<String> refusal(int release, String imageName) {
-        return jdk.flatMap(text -> find(" ([0-9]{2,3})\\S*$", text))
+        return javaOfNodes
+                .or(() -> jdk.flatMap(text -> find(" ([0-9]{2,3})\\S*$", text)))
                 .map(Integer::parseInt)
                 .flatMap(own -> NewerClass.of(release, "the image " + imageName, own))
                 .map(NewerClass::refusal);

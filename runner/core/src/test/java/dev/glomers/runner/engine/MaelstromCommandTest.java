@@ -7,7 +7,9 @@ import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.runner.archive.PlainTempDir;
 import dev.glomers.runner.experiment.ExperimentFiles;
 import dev.glomers.runner.experiment.ExperimentReader;
+import dev.glomers.runner.programs.jvm.JavaSamples;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -81,6 +83,21 @@ final class MaelstromCommandTest {
 
         assertEquals(mounts, mounts(test));
         assertTrue(argv.endsWith(" " + end.replace("@", folder.toString())), argv);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"21, true, /usr/bin/java", "21, false, java", "25, true, java"})
+    void onlyAClassWithThePreviewsOfMaelstromsJavaRunsOnThat(int release, boolean usesPreview, String java)
+            throws IOException {
+        Path classes = new JavaSamples(folder.resolve("app")).compile("classes", "N", JavaSamples.mainClass("N", ""));
+        byte[] bytes = Files.readAllBytes(classes.resolve("N.class"));
+        ByteBuffer.wrap(bytes).putShort(4, (short) (usesPreview ? -1 : 0)).putShort(6, (short) (44 + release));
+        Files.write(classes.resolve("N.class"), bytes);
+        PreparedTest test = test("{command: [java, --enable-preview, -cp, classes, N]}");
+
+        List<String> argv = MaelstromCommand.argv(test, Path.of("launcher"), true, false);
+
+        assertEquals(java, argv.get(argv.indexOf("--enable-preview") - 1));
     }
 
     @Test

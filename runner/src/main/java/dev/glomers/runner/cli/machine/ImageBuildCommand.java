@@ -62,8 +62,8 @@ public final class ImageBuildCommand extends GlomersCommand {
             names = "--languages",
             description =
                     "Add Python, Ruby, Node.js, Elixir and Erlang for nodes in these languages, and Java 25 for the"
-                            + " simulator on macOS. This makes the image 450 MB larger. Every image can run Java 21 and native executables,"
-                            + " and one with Maelstrom also has Python, Maven and Go.")
+                            + " simulator on macOS. This makes the image up to 450 MB larger. Every image can run Java 21 and native"
+                            + " executables, and one with Maelstrom also has Java 25, Python, Maven and Go.")
     private boolean isWithLanguages;
 
     @Option(names = "--tag", paramLabel = "NAME", description = "Give the image this name." + DEFAULT)

@@ -52,8 +52,15 @@ public record StartScript(Path file) {
                 .map(java -> "[ ! -x " + java + " ] || exec " + java + arguments)
                 .orElse("");
         String text = HEAD + main.release() + ".\nhere=${0%/*}\n" + preferred
+                + (main.usesPreview() ? withExactRelease(main.release(), arguments) : "")
                 + "exec \"${JAVA_HOME:+$JAVA_HOME/bin/}java\"" + arguments;
         SharedFiles.write(file, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The previews of a release exist only in that release, whereas our image gives nodes its newest Java. */
+    private static String withExactRelease(int release, String arguments) {
+        return "[ -n \"${JAVA_HOME:-}\" ] || for java in /usr/lib/jvm/java-" + release + "-*/bin/java; do\n"
+                + "  [ ! -x \"$java\" ] || exec \"$java\"" + arguments + "done\n";
     }
 
     /** Returns the relative path of the entry's copy. A jar that was only built again keeps its name and its copy. */
