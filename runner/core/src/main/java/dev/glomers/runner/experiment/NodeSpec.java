@@ -157,7 +157,8 @@ public sealed interface NodeSpec {
                     .orElse(List.of());
         }
 
-        private boolean isName() {
+        /** Whether the executable is looked for in a PATH. */
+        public boolean isName() {
             return workplace.isPresent() && !executable.toString().matches("\\.\\.?|.*/.*");
         }
 

@@ -87,9 +87,8 @@ record ImageLanguages(String image, String build, Predicate<String> hasProgram, 
 
     /** A program from the PATH, or the interpreter in the first line of a script. */
     private static List<String> programs(NodeSpec.Command node) {
-        String executable = node.executable().toString();
-        return node.workplace().isPresent() && !executable.contains("/")
-                ? List.of(executable)
+        return node.isName()
+                ? List.of(node.executable().toString())
                 : node.file().flatMap(file -> new ProgramFile(file).language()).stream()
                         .toList();
     }
