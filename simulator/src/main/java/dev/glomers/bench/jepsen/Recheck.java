@@ -7,6 +7,7 @@ import dev.glomers.bench.check.StoredHistory;
 import dev.glomers.bench.explain.VerdictText;
 import dev.glomers.bench.input.lookup.WorkloadLoader;
 import dev.glomers.bench.result.StrictFailure;
+import dev.glomers.bench.workload.Workloads;
 import dev.glomers.checkers.Checks;
 import dev.glomers.checkers.ResultMap;
 import dev.glomers.checkers.Verdict;
@@ -71,22 +72,39 @@ public record Recheck(Path store, Verdict verdict) {
         }
     }
 
-    /** Jepsen's results, or ours for the workload if the strict checks reject a history that Jepsen's checker does not. */
-    static EdnMap strictly(EdnMap results, Path store, History history) {
+    /**
+     * Jepsen's results, or ours for the workload if the strict checks reject a history that Jepsen's checker does not. Empty
+     * if Jepsen accepts the history and the strict checks broke off, as for lack of memory.
+     */
+    static Optional<EdnMap> strictly(EdnMap results, Path store, History history) {
         Optional<Boolean> theirs = results.map(Checks.WORKLOAD).valid();
         Optional<Verdict> ours = theirs.orElse(true) ? verdictIfPossible(store, history, true) : Optional.empty();
+        boolean hasEnded = ours.filter(verdict ->
+                        ResultMap.get(ResultMap.map(verdict.results(), Checks.WORKLOAD), "error") == null)
+                .isPresent();
+        if (theirs.orElse(false) && !hasEnded && hasStrictChecks(store, history)) {
+            return Optional.empty();
+        }
         // Only what the strict checks add may decide. Any other difference between the checkers is a second opinion.
         if (ours.filter(Recheck::rejectsWorkload).isEmpty()
                 || verdictIfPossible(store, history, false)
                         .filter(Recheck::rejectsWorkload)
                         .isPresent()) {
-            return results;
+            return Optional.of(results);
         }
         Verdict strict = theirs.isPresent() ? StrictFailure.marked(ours.get()) : ours.get();
         Map<Object, @Nullable Object> all = new LinkedHashMap<>(results.entries());
         all.put(Keyword.of(Checks.WORKLOAD), ResultMap.get(strict.results(), Checks.WORKLOAD));
         all.put(Keyword.of("valid?"), false);
-        return EdnMap.of(all);
+        return Optional.of(EdnMap.of(all));
+    }
+
+    /** An imported store may lack its options, or have a workload that somebody has added to Maelstrom. */
+    private static boolean hasStrictChecks(Path store, History history) {
+        return history(store, Optional.of(history))
+                .flatMap(StoredHistory::asked)
+                .filter(test -> Workloads.names().contains(test.workload()))
+                .isPresent();
     }
 
     /**

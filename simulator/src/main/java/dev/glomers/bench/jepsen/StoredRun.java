@@ -44,6 +44,10 @@ import java.util.stream.Stream;
 
 /** What a test has left in its store and on its console. Files may be missing or damaged. */
 public final class StoredRun {
+    private static final Warning STRICT_CHECKS_BROKE_OFF = new Warning(
+            Warning.Kind.FEW_RESULTS,
+            "The strict checks could not finish, because the history is too large or has unexpected values.");
+
     private final Optional<Path> store;
     private final Path console;
     private final TestContext context;
@@ -187,9 +191,12 @@ public final class StoredRun {
                 .map(valid -> valid ? Validity.VALID : Validity.INVALID)
                 .orElse(Validity.UNKNOWN);
         Path directory = file.resolveSibling("");
-        EdnMap judged =
-                isJudgedStrictly(results) ? Recheck.strictly(results, directory, history.orElseThrow()) : results;
-        return new Checked(stated, result(judged, directory, !judged.equals(results)));
+        Optional<EdnMap> strict = isJudgedStrictly(results)
+                ? Recheck.strictly(results, directory, history.orElseThrow())
+                : Optional.of(results);
+        EdnMap judged = strict.orElse(results);
+        TestResult test = result(judged, directory, !judged.equals(results));
+        return new Checked(stated, strict.isPresent() ? test : test.withWarnings(List.of(STRICT_CHECKS_BROKE_OFF)));
     }
 
     private static Explanation explanation(Explanation.Kind kind, Warning warning) {

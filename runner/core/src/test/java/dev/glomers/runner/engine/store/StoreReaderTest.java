@@ -377,6 +377,24 @@ final class StoreReaderTest {
                 readResults(2, "{:workload " + refused + ", :valid? :unknown}").explanation());
     }
 
+    @ParameterizedTest
+    @CsvSource({"[:w 9 1], VALID", "[:x 9 1], UNKNOWN"})
+    void maelstromsPassNeedsTheEndOfTheStrictChecks(String step, CellStatus status) throws IOException {
+        Path store = Path.of("../../bench/src/test/resources/stores/txn-rw-register");
+        for (String name : List.of("jepsen.log", "results.edn")) {
+            Files.copy(store.resolve(name), folder.resolve(name));
+        }
+        Files.writeString(
+                folder.resolve("history.edn"),
+                Files.readString(store.resolve("history.edn")).replace("[:w 9 1]", step));
+
+        CellResult result =
+                new StoreReader(Optional.of(folder), folder.resolve("console.txt"), TestContext.IMPORTED).read(0);
+
+        assertEquals(status, result.status(), result::explanation);
+        assertEquals(status == CellStatus.UNKNOWN, result.explanation().contains("strict checks could not finish"));
+    }
+
     @Test
     void aRaceInALogIsAWarningOfAValidTest() throws IOException {
         Path log = Files.createDirectories(folder.resolve("node-logs")).resolve("n0.log");
