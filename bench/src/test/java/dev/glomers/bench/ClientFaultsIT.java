@@ -81,8 +81,9 @@ class ClientFaultsIT {
     private BenchRun test(String system, String fault, String workload) throws IOException {
         Files.writeString(directory.resolve("server.py"), SERVER);
         Files.writeString(directory.resolve("system.yaml"), system);
-        String flags = "test --system system.yaml --rate 30 --concurrency 2 --time-limit 2 --seed 1 --nemesis-interval 0.2"
-                + " --scenario-out recorded.txt";
+        String flags =
+                "test --system system.yaml --rate 30 --concurrency 2 --time-limit 2 --seed 1 --nemesis-interval 0.2"
+                        + " --scenario-out recorded.txt";
         List<String> words = new ArrayList<>(List.of(flags.split(" ", -1)));
         words.addAll(List.of("-w", workload, "--nemesis", fault, "--nemesis-targets", fault + ": clients -> app"));
         return BenchRun.of(directory, words);

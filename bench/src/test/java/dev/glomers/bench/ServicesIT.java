@@ -255,7 +255,8 @@ class ServicesIT {
                         ? "compose: compose.yaml\n" + services.replace("TRIES", "3")
                         : services.replace("    image: none\n", "").replace("TRIES", "9"));
 
-        BenchRun run = BenchRun.of(directory, "test -w read.yaml --system system.yaml --time-limit 1 --startup-timeout 5");
+        BenchRun run =
+                BenchRun.of(directory, "test -w read.yaml --system system.yaml --time-limit 1 --startup-timeout 5");
 
         assertTrue(run.history().clientOps().anyMatch(op -> op.type() == OpType.OK), run::toString);
     }

@@ -43,7 +43,8 @@ class WebApplicationIT {
     private BenchRun test(String yaml) throws IOException {
         needs(Need.NAMESPACES, Need.PYTHON);
         Files.writeString(directory.resolve("w.yaml"), yaml);
-        return BenchRun.of(directory, "test -w w.yaml --system w.yaml --time-limit 1 --rate 20 --concurrency 3 --seed 1");
+        return BenchRun.of(
+                directory, "test -w w.yaml --system w.yaml --time-limit 1 --rate 20 --concurrency 3 --seed 1");
     }
 
     @Test

@@ -98,7 +98,8 @@ public final class Views {
         return changed(
                 history,
                 op -> op.type() == OpType.OK && op.value() instanceof List<?> operations
-                        ? op.withValue(operations.stream().map(Views::withNullRead).toList())
+                        ? op.withValue(
+                                operations.stream().map(Views::withNullRead).toList())
                         : op);
     }
 

@@ -149,7 +149,8 @@ final class GateIT {
         Path compiler = Files.writeString(directory.resolve(".bin/compiler"), "s/COPIES = 3/COPIES = 2/");
         String build = "--build=sed -f " + compiler + " node.py >built && chmod +x built";
         Path experiment = directory.resolve("perf.yaml");
-        Files.writeString(experiment, Files.readString(experiment).replace("./node.py", "{command: [./built], build: 'true'}"));
+        Files.writeString(
+                experiment, Files.readString(experiment).replace("./node.py", "{command: [./built], build: 'true'}"));
         gate(0, "HEAD", build);
 
         Files.writeString(compiler, "s/COPIES = 3/COPIES = 4/");

@@ -18,8 +18,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** In virtual time, Maelstrom gives nodes with ordinary mistakes the verdicts that it gives them on the real clock. */
 @Tag("long")
 final class MaelstromVerdictsIT {
-    private static final Path CORPUS =
-            Path.of("../measurements/official-verdicts/development").toAbsolutePath().normalize();
+    private static final Path CORPUS = Path.of("../measurements/official-verdicts/development")
+            .toAbsolutePath()
+            .normalize();
 
     @TempDir
     private Path folder = Path.of("");

@@ -79,8 +79,8 @@ public record Recheck(Path store, Verdict verdict) {
     static Optional<EdnMap> strictly(EdnMap results, Path store, History history) {
         Optional<Boolean> theirs = results.map(Checks.WORKLOAD).valid();
         Optional<Verdict> ours = theirs.orElse(true) ? verdictIfPossible(store, history, true) : Optional.empty();
-        boolean hasEnded = ours.filter(verdict ->
-                        ResultMap.get(ResultMap.map(verdict.results(), Checks.WORKLOAD), "error") == null)
+        boolean hasEnded = ours.filter(
+                        verdict -> ResultMap.get(ResultMap.map(verdict.results(), Checks.WORKLOAD), "error") == null)
                 .isPresent();
         if (theirs.orElse(false) && !hasEnded && hasStrictChecks(store, history)) {
             return Optional.empty();

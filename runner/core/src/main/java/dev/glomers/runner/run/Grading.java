@@ -130,7 +130,8 @@ public record Grading(CellResult result, List<ExpectationResult> results, Grade 
     public Outcome outcome() {
         boolean lacksVerdict =
                 (result.status() == CellStatus.UNKNOWN || result.status().isCutOff()) && !result.areNodesToBlame();
-        // Searches judge thousands of tests, and only those without a verdict or with a missed limit need their metrics here.
+        // Searches judge thousands of tests, and only those without a verdict or with a missed limit need their metrics
+        // here.
         Set<String> measured = lacksVerdict || missesLimit() ? result.metrics().keySet() : Collections.emptySet();
         return Outcome.of(result.status(), grade, results, measured, lacksVerdict);
     }

@@ -72,7 +72,8 @@ public final class KnownRuns {
 
     private static List<String> compilersOf(List<Cell> cells) {
         return cells.stream()
-                .flatMap(cell -> cell.node() instanceof NodeSpec.Command command ? Stream.of(command.program()) : Stream.empty())
+                .flatMap(cell ->
+                        cell.node() instanceof NodeSpec.Command command ? Stream.of(command.program()) : Stream.empty())
                 .filter(Path::isAbsolute)
                 .distinct()
                 .flatMap(program -> Projects.at(program).stream())

@@ -167,7 +167,8 @@ final class Gate {
         if (outcome == Outcome.PASSED) {
             return Optional.empty();
         }
-        String found = outcome == Outcome.FAILED ? "The working tree fails its tests" : "The working tree has undecided tests";
+        String found =
+                outcome == Outcome.FAILED ? "The working tree fails its tests" : "The working tree has undecided tests";
         return Optional.of(found + (base.outcome() == outcome ? ", and so does the base." : "."));
     }
 

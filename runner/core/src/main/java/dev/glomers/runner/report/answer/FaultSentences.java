@@ -53,7 +53,8 @@ record FaultSentences(Comparison comparison) {
                 leading.size() == 1 ? leading.get(0).statement(Amounts.capitalized(under(leading))) : together(leading);
         statement = withDependence(statement, leading);
         List<Effect> rest = effects.stream().filter(it -> !leading.contains(it)).toList();
-        for (List<Effect> alike : CellGroup.by(rest, FaultSentences::kindAmongFurther).values()) {
+        for (List<Effect> alike :
+                CellGroup.by(rest, FaultSentences::kindAmongFurther).values()) {
             statement = statement.adding(further(alike));
         }
         for (Effect effect : effects) {
