@@ -177,11 +177,6 @@ public final class QueryCommand extends ArchiveCommand {
         }
 
         @Override
-        public void warning(String text) {
-            err().println("warning: " + text);
-        }
-
-        @Override
         public void columns(List<String> columns) {
             names = columns;
             out.print(format == Format.csv ? CsvText.row(names) : format == Format.json ? "[" : "");

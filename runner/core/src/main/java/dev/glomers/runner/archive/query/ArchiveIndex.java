@@ -93,8 +93,7 @@ public final class ArchiveIndex {
         try (Connection connection = config.createConnection("jdbc:sqlite:" + file);
                 Statement statement = connection.createStatement()) {
             TimeCollation.addTo(connection);
-            TimeLiterals.warning(sql).ifPresent(sink::warning);
-            if (!statement.execute(sql)) {
+            if (!statement.execute(TimeLiterals.asNumbers(sql, statement))) {
                 throw new SQLException("a query begins with select, with or values");
             }
             try (ResultSet rows = statement.getResultSet()) {
@@ -134,9 +133,6 @@ public final class ArchiveIndex {
 
         /** The values are {@link String}, {@link Long}, {@link Double} or null. */
         void row(List<@Nullable Object> values);
-
-        /** The query may not mean what its author thinks. */
-        default void warning(String text) {}
     }
 
     /** A query failed. The message is for the user. */

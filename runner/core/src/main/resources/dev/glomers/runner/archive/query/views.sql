@@ -14,7 +14,7 @@ drop view if exists faults;
 -- - `grade` says only whether the test has `met` or `missed` its expectations so far. It is `disturbed` if a busy machine
 --   can explain a miss, and `none` without expectations. The column `missed` lists the expectations that were not met.
 -- - Each parameter has a column, in lower case and with underscores, such as `node_count`. If the name is taken, it
---   gets a prefix, as in `param_seed`. A time is a number in the unit of its option, so write `latency = 100`.
+--   gets a prefix, as in `param_seed`. A time is a number in the unit of its option, so `latency = 100` equals `latency = '100ms'`.
 --   An argument of a node keeps its unit, and is compared by its length, as in `flush_interval < '1s'`.
 -- - Each metric has a column, such as `stable_latency_max`. It is null if the test did not measure the metric.
 -- - `seed`, `exit_code`, `started`, `duration_s`, `explanation` and `warnings` are the same as in `cells.csv`, but

@@ -39,8 +39,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The index says what the files say, whatever has become of either. */
 final class ArchiveIndexIT {
-    private final List<String> warnings = new ArrayList<>();
-
     @TempDir
     private Path folder;
 
@@ -57,11 +55,6 @@ final class ArchiveIndexIT {
     private List<List<@Nullable Object>> ask(String sql) {
         List<List<@Nullable Object>> rows = new ArrayList<>();
         ArchiveIndex.upToDate(archive(), problems::add).query(sql, new RowSink() {
-            @Override
-            public void warning(String text) {
-                warnings.add(text);
-            }
-
             @Override
             public void columns(List<String> names) {
                 assertFalse(names.isEmpty());
@@ -89,7 +82,7 @@ final class ArchiveIndexIT {
     }
 
     @Test
-    void aTimeIsANumberAlsoInAnOldTableAndAQueryWithItsUnitGetsAWarning() throws IOException {
+    void aTimeIsANumberAlsoInAnOldTableAndAQueryMayGiveItsUnit() throws IOException {
         Path run = run(
                 "delays",
                 Stream.of("5ms", "20", "0.1s")
@@ -103,13 +96,24 @@ final class ArchiveIndexIT {
         Files.setLastModifiedTime(table, FileTime.fromMillis(0));
 
         assertEquals(List.of(row(5L), row(20L), row(100L)), ask("select latency from cells order by latency"));
-        warnings.clear();
-        assertEquals(List.of(row(100L)), ask("select latency from cells where latency > 50 /* not '5ms' */"));
-        assertEquals(List.of(), warnings);
-        assertEquals(List.of(), ask("select latency from cells where latency = '0.1s'"));
-        assertEquals(
-                List.of("'0.1s' is a text here, but the column latency has numbers. To compare the two, write 100."),
-                warnings);
+        for (String condition : List.of(
+                "latency > 50 /* not = '5ms' */",
+                "latency = '0.1s' and flush = '0.1s'",
+                "cells.\"latency\" > '20 ms'",
+                "'50ms' < latency",
+                "latency in (7, '1s', '100ms')",
+                "latency not in ('5ms', '20ms')",
+                "latency between '50ms' and '1s'",
+                "case latency when '1s' then 0 when '100ms' then 1 end")) {
+            assertEquals(List.of(row(100L)), ask("select latency from cells where " + condition), condition);
+        }
+        for (String condition : List.of("delay = '5ms'", "abs(latency) < '1s'", "stable_latency_p50 < '1s'")) {
+            String sql = "select latency as delay from cells where " + condition;
+            String reason = assertThrows(ArchiveIndex.QueryException.class, () -> ask(sql))
+                    .getMessage();
+            assertTrue(String.valueOf(reason).contains("without a unit"), reason);
+        }
+        assertEquals(List.of(row(1L, "5ms")), ask("select 1 = 1, '5ms'"));
         assertEquals(List.of(row("latency = \"5ms\"")), ask("select 'latency = \"5ms\"'"));
     }
 
