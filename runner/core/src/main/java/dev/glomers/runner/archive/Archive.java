@@ -39,6 +39,21 @@ public record Archive(Path folder) {
 
     static final String LOG = "run.log";
 
+    static final String GITIGNORE = ".gitignore";
+
+    /** Each run and hunt has these rules, so they hold in any archive, and in a copy of the run. */
+    private static final String RAW_FILES = """
+            # These raw files have what the nodes have printed and sent, which can include secrets.
+            **/store/**
+            !**/store/plan.json
+            !**/store/scenario.txt
+            results.edn
+            console.txt
+            cells.zip
+            .work/
+            .*.tmp
+            """;
+
     private static final String FIX = "Name a run's directory, as results/<experiment>/<run-id>, or run it again";
     /** How many levels below a directory to search for runs. */
     private static final int MAX_DEPTH = 5;
@@ -49,15 +64,14 @@ public record Archive(Path folder) {
     }
 
     /**
-     * Makes the directory, and keeps a new archive out of git, since its raw files can have secrets. An empty directory is a
-     * new archive too, such as the one that Docker mounts.
+     * Makes the directory, and keeps a new archive out of git, so that a run leaves the working tree clean. An empty directory
+     * is a new archive too, such as the one that Docker mounts.
      */
     public void create() {
         try {
             if (Files.notExists(folder) || isEmpty()) {
                 Files.createDirectories(folder);
-                Files.writeString(
-                        folder.resolve(".gitignore"), "# Delete this file to commit results of Glomers.\n*\n");
+                Files.writeString(folder.resolve(GITIGNORE), "# Delete this file to commit results of Glomers.\n*\n");
             }
         } catch (IOException e) {
             // The command reports the first file that it needs, and cannot write.
@@ -82,8 +96,10 @@ public record Archive(Path folder) {
         Path experiment = CellDirectory.create(folder.resolve(manifest.experiment()));
         for (int attempt = 1; ; attempt++) {
             try {
-                return Files.createDirectory(
+                Path directory = Files.createDirectory(
                         experiment.resolve(manifest.runId() + (attempt == 1 ? "" : "-" + attempt)));
+                Files.writeString(directory.resolve(GITIGNORE), RAW_FILES);
+                return directory;
             } catch (FileAlreadyExistsException taken) {
                 // The next number may be free.
             } catch (IOException e) {

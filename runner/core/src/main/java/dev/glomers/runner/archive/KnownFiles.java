@@ -59,7 +59,7 @@ public record KnownFiles(Archive archive) {
     /** Makes the directory before any node runs, since a node may list the one in which the archive is. */
     public void create() {
         archive.create();
-        Path ignored = directory().resolve(".gitignore");
+        Path ignored = directory().resolve(Archive.GITIGNORE);
         try {
             if (Files.notExists(ignored)) {
                 Files.createDirectories(directory());

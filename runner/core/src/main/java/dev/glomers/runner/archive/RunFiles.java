@@ -23,6 +23,7 @@ public final class RunFiles {
             "report.html,report.md,report-files,report-with-cells.html,nodes",
             CHARTS,
             "hunt.json,plays.csv,cut-off.csv,control.json,strikes.jsonl,behaviours.csv,finds",
+            Archive.GITIGNORE,
             WriteLock.FILE,
             TEMPORARY);
 

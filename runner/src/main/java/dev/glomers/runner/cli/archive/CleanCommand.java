@@ -98,7 +98,7 @@ public final class CleanCommand extends ArchiveCommand {
         @Option(
                 names = "--stores",
                 description = "Delete the stores of the named runs, after asking for confirmation. Metrics, verdicts"
-                        + " and reports stay, and are small enough to publish.")
+                        + " and reports stay. So do other raw files, which can have secrets: see SECURITY.md.")
         private boolean removesStores;
 
         @Option(
