@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A value of the user's that results must not contain.
@@ -81,6 +82,12 @@ public record Secret(String name, String value, Kind kind, Optional<Path> source
     /** Whether a variable, a field or a header with this name probably holds a credential, however short its value is. */
     public static boolean isCredential(String name) {
         return CREDENTIAL_NAME.matcher(name).matches();
+    }
+
+    /** Whether a value with this name is a credential that would be masked in a node's output, or is a URL with one. */
+    public static boolean isCredential(String name, String value) {
+        return Stream.concat(Stream.of(value).filter(any -> isCredential(name)), passwordInUrl(value).stream())
+                .anyMatch(text -> new Secret(name, text, Kind.CREDENTIAL, Optional.empty()).isDistinctive());
     }
 
     /** The text that stands in the place of the value. */

@@ -105,6 +105,7 @@ final class MatrixReader {
             List<Yaml.Scalar> values = distinct(parameter, entry.value()).stream()
                     .map(value -> named(parameter, value))
                     .toList();
+            values.forEach(value -> refuseCredential(parameter, value));
             axes.put(parameter, new Matrix.Axis(parameter, entry.key(), values));
         });
         return axes;
@@ -195,6 +196,7 @@ final class MatrixReader {
                         .ifPresent(scalar -> values.put(parameter, named(parameter, scalar)));
             });
         });
+        values.forEach(MatrixReader::refuseCredential);
         return values;
     }
 
@@ -212,10 +214,16 @@ final class MatrixReader {
     private static void checkVariable(String variable, Yaml.Position position) {
         if (!VARIABLE.matcher(variable).matches()) {
             position.refuse("\"" + variable + "\"", "an environment variable: letters, digits and underscores", "");
-        } else if (Secret.isCredential(variable)) {
-            position.warn(
-                    "a variable whose name suggests a secret, but results show all values that vary",
-                    "if it is one, write it below env in node, where it is masked");
+        }
+    }
+
+    /** Results show the values of a matrix, and the ids of tests consist of them. */
+    private static void refuseCredential(String parameter, Yaml.Scalar value) {
+        if (TestOption.of(parameter).isEmpty() && Secret.isCredential(parameter, value.text())) {
+            value.refuse(
+                    "a value that looks like a credential",
+                    "one that results may show",
+                    "write it in the env or args of the node, where it is hidden. To compare values, give each an entry of nodes");
         }
     }
 
