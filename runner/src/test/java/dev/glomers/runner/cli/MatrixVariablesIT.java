@@ -113,6 +113,29 @@ final class MatrixVariablesIT {
     }
 
     @Test
+    void theBuildOfTheCommandLineGetsEachValueOrIsRefused() throws Exception {
+        needs(Need.PYTHON);
+        Path project = Files.createDirectory(folder.resolve("project"));
+        Path inner = Files.createDirectory(project.resolve("inner"));
+        Files.writeString(
+                inner.resolve("echo.py"),
+                NODE.replaceFirst("print.*", "print(open('../made').read().strip(), file=sys.stderr)"));
+        String file = experiment("{cwd: project/inner, command: [python3, echo.py]}", "env.BATCH_MS");
+        String[] line = {"run", file, "--results=../results", "--build=printenv BATCH_MS >made; true"};
+        Path screen = folder.resolve("screen.txt");
+
+        RunnerProcess.startIn(project, screen, line).expect(0);
+
+        for (String value : List.of("10", "100")) {
+            Path test = Archive.cellFolder(newestRun().directory(), "env.BATCH_MS=" + value);
+            assertEquals(List.of(value), Files.readAllLines(test.resolve("store/node-logs/n0.log")));
+        }
+        RunnerProcess.startIn(Files.createDirectory(folder.resolve("other")), screen, line)
+                .expect(2);
+        assertTrue(Files.readString(screen).contains("is outside the current directory"));
+    }
+
+    @Test
     void aBuildThatWritesNothingForAnotherValueIsRefused() throws IOException {
         needs(Need.PYTHON);
         Files.writeString(folder.resolve("source.py"), NODE);
@@ -129,15 +152,29 @@ final class MatrixVariablesIT {
 
     @ParameterizedTest
     @CsvSource({
-        "echo, env.BATCH_MS, 2, no environment variables",
-        "/bin/cat, env.BATCH-MS, 2, digits and underscores",
-        "/bin/cat, env.DB_PASSWORD, 0, suggests a secret"
+        "'matrix: {env.DB_PASSWORD: [x7k2m9q4z, none]}', 2",
+        "'matrix: {env.DB: [\"pg://me:x7k2m9q4z@db\"]}', 2",
+        "'matrix: {args.api-key: [x7k2m9q4z]}', 2",
+        "'include: [{env.TOKEN: x7k2m9q4z}]', 2",
+        "'matrix: {env.USE_TOKEN: [true, false], env.SORT_KEY: [id, name], env.PER_KEY: [1000]}', 0"
     })
-    void aVariableThatWouldTestNothingOrShowASecretIsReported(String node, String axis, int exitCode, String reason)
-            throws IOException {
-        Printed printed = Printed.by(List.of("run", experiment(node, axis), "--engine=simulator", "--dry-run"));
+    void aCredentialIsNoValueOfAMatrix(String line, int exitCode) throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("secret.yaml"), "question: Why?\nworkload: echo\nnode: /bin/cat\n" + line + "\n");
+
+        Printed printed = Printed.by(List.of("run", file.toString(), "--engine=simulator", "--dry-run"));
 
         assertEquals(exitCode, printed.exitCode(), printed::toString);
+        assertEquals(exitCode != 0, printed.err().contains("looks like a credential"), printed::toString);
+        assertFalse(printed.toString().contains("x7k2m9q4z"), printed::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"echo, env.BATCH_MS, no environment variables", "/bin/cat, env.BATCH-MS, digits and underscores"})
+    void aVariableThatWouldTestNothingIsRefused(String node, String axis, String reason) throws IOException {
+        Printed printed = Printed.by(List.of("run", experiment(node, axis), "--engine=simulator", "--dry-run"));
+
+        assertEquals(2, printed.exitCode(), printed::toString);
         assertTrue(printed.err().contains(reason), printed::toString);
     }
 }

@@ -56,8 +56,13 @@ public record NodeSetup(
     public BuildRequest request(boolean isForContainer) {
         NodeBuild its = build.orElseThrow();
         BuildSettings settings = new BuildSettings(its.hasOwnScript() ? its.script() : "", environment, isForContainer);
-        return new BuildRequest(
-                folder, settings, !its.script().isEmpty(), its.revision().map(NodeBuild.Revision::name), its.limit());
+        Optional<String> revision = its.revision().map(NodeBuild.Revision::name);
+        return new BuildRequest(buildFolder(), settings, !its.script().isEmpty(), revision, its.limit());
+    }
+
+    /** Where its build runs. */
+    public Path buildFolder() {
+        return build.flatMap(NodeBuild::directory).orElse(folder);
     }
 
     public NodeSetup with(Path otherDirectory, Optional<NodeBuild> otherBuild) {
@@ -66,21 +71,21 @@ public record NodeSetup(
 
     /** The node after its build. */
     public NodeSetup builtIn(Built result) {
-        return new NodeSetup(node, result.place(), environment, Optional.empty(), user, Optional.of(result));
+        return new NodeSetup(node, result.placeOf(folder), environment, Optional.empty(), user, Optional.of(result));
     }
 
-    /** The script that has built the node from its current files; empty without one. */
+    /** The script that builds the node from its current files, if it starts in the node's directory; empty without one. */
     String builtBy() {
-        return built.map(Built::by)
-                .filter(its -> its.revision().isEmpty())
-                .map(NodeBuild::script)
+        return built.filter(its -> its.by().revision().isEmpty())
+                .map(its -> (its.by().directory().isEmpty() ? "" : "cd " + folder.relativize(its.place()) + "; ")
+                        + its.by().script())
                 .orElse("");
     }
 
     /**
      * Where a build has left its files.
      *
-     * @param origin the node's own directory
+     * @param origin the node's own directory, or the one around it in which the script has run
      * @param place the same directory, a copy of it, or its counterpart in the checkout
      * @param checkout the temporary directory with the files of a revision
      */
@@ -99,8 +104,10 @@ public record NodeSetup(
     /**
      * The build of a node, once per run: checks out a revision, if there is one, and runs a script in the node's
      * directory.
+     *
+     * @param directory present if the script runs in a directory around the node's instead
      */
-    public record NodeBuild(Optional<Revision> revision, String script, Duration limit) {
+    public record NodeBuild(Optional<Revision> revision, String script, Duration limit, Optional<Path> directory) {
         /** In place of a script: the tool of the node's project builds it. */
         public static final String AUTO = "auto";
 
@@ -110,6 +117,15 @@ public record NodeSetup(
         /** A build of the current files. */
         public static NodeBuild of(String script) {
             return new NodeBuild(Optional.empty(), script, DEFAULT_LIMIT);
+        }
+
+        public NodeBuild(Optional<Revision> revision, String script, Duration limit) {
+            this(revision, script, limit, Optional.empty());
+        }
+
+        /** The same build, in a directory around that of the node. */
+        public NodeBuild in(Path around) {
+            return new NodeBuild(revision, script, limit, Optional.of(around));
         }
 
         /** Whether the user has written a command for it. */

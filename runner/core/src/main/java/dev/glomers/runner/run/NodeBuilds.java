@@ -180,7 +180,7 @@ public final class NodeBuilds implements AutoCloseable {
     private void buildAll(List<SharedBuild> builds) throws InterruptedException {
         ScriptBuilds scripts = new ScriptBuilds(this::build, leftOutOfCopies());
         for (List<SharedBuild> group : CellGroup.by(
-                        builds, build -> build.writesAnywhere() ? build.setup().folder() : build)
+                        builds, build -> build.writesAnywhere() ? build.setup().buildFolder() : build)
                 .values()) {
             if (group.get(0).hasScript() && builds.size() > 1) {
                 scripts.run(group);
@@ -262,12 +262,12 @@ public final class NodeBuilds implements AutoCloseable {
             return runScriptAt(build.revision().get(), setup, steps);
         }
         steps.runScript(shared.plannedFiles(), leftOutOfCopies());
+        Path origin = setup.buildFolder();
         try {
-            Path place =
-                    needsCopy ? ScriptOutput.keep(setup.request(isInContainer), leftOutOfCopies()) : setup.folder();
-            return new Built(build, setup.folder(), place, Optional.empty());
+            Path place = needsCopy ? ScriptOutput.keep(setup.request(isInContainer), leftOutOfCopies()) : origin;
+            return new Built(build, origin, place, Optional.empty());
         } catch (IOException e) {
-            throw ArchiveException.notWritten(setup.folder(), e);
+            throw ArchiveException.notWritten(origin, e);
         }
     }
 
@@ -293,7 +293,7 @@ public final class NodeBuilds implements AutoCloseable {
         // Entries share a script, but a project is built under the name of the entry that needs it.
         NodeSetup setup = cells.get(0).setup().orElseThrow();
         BuildSteps steps = steps(setup, isInContainer, variablesOf(build));
-        Path folder = built.place();
+        Path folder = built.placeOf(setup.folder());
         Path named = commandIn(built, cells.get(0)).program();
         try {
             Optional<Candidates> found = named.isAbsolute() ? steps.programsAt(named) : Optional.empty();

@@ -44,7 +44,7 @@ final class ScriptBuilds {
 
     /** Runs the builds in their directory, and stops at the first that changes what an earlier one has left. */
     private boolean leaveEqualFiles(List<SharedBuild> neighbors) throws InterruptedException {
-        List<Path> folder = List.of(neighbors.get(0).setup().folder());
+        List<Path> folder = List.of(neighbors.get(0).setup().buildFolder());
         FileSnapshot before = FileSnapshot.of(folder, isLeftOut);
         List<Set<Path>> earlierCommands = new ArrayList<>();
         for (SharedBuild build : neighbors) {

@@ -31,7 +31,7 @@ final class SharedBuild {
         for (Cell cell : cells) {
             for (NodeSetup setup : NodeSetup.toBuild(List.of(cell))) {
                 builds.computeIfAbsent(
-                                List.of(setup.folder(), setup.environment(), setup.build()),
+                                List.of(setup.buildFolder(), setup.environment(), setup.build()),
                                 key -> new SharedBuild(setup))
                         .cells
                         .add(cell);

@@ -31,7 +31,7 @@ record DryRunScreen(Terminal terminal, NewRun plan, RunOptions options, Path arc
         leftOut.ifPresent(terminal::text);
         for (NodeSetup node : NodeSetup.toBuild(cells)) {
             terminal.println(Terminal.printable("Before them, " + node.node() + " is built: "
-                    + node.build().orElseThrow().describe() + " (in " + node.folder() + ")"));
+                    + node.build().orElseThrow().describe() + " (in " + node.buildFolder() + ")"));
         }
         engine.memory()
                 .ifPresent(limits -> terminal.println("Of the " + Mebibytes.show(limits.machine()) + " of memory, "

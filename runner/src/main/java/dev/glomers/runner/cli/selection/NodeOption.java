@@ -163,9 +163,7 @@ public final class NodeOption {
         probes.useMemory(builds == null ? ProbeMemory.NONE : builds.probeMemory());
         choosesVariables = experiment.cells().stream().anyMatch(Cell::choosesVariables);
         if (nodes.isEmpty()) {
-            Experiment built = experiment.only(
-                    experiment.cells().stream().map(this::withBuild).toList());
-            warnOfBuildWithoutVariables(built.cells(), out);
+            Experiment built = withBuilds(experiment);
             return new ChosenNodes(new OwnNodes(built, List.of()), new ProgramFates(List.of()), Optional.empty());
         }
         List<Given> given = given(experiment);
@@ -198,39 +196,45 @@ public final class NodeOption {
         dropped.ifPresent(warning -> out.accept(warning.toString()));
         Experiment tested = experiment.with(experiment.name(), question, cells);
         OwnNodes own = OwnNodes.in(dropped.map(tested::withWarning).orElse(tested), variants);
-        warnOfBuildWithoutVariables(own.experiment().cells(), out);
         return new ChosenNodes(
-                own,
+                new OwnNodes(withBuilds(own.experiment()), own.leftOut()),
                 new ProgramFates(found.fates()),
                 found.kept().text().filter(text -> !found.fates().isEmpty()));
     }
 
-    /** Lets {@code --build} run with the variables of this test, if the experiment's node is in the current directory. */
+    private Experiment withBuilds(Experiment experiment) {
+        return experiment.only(experiment.cells().stream().map(this::withBuild).toList());
+    }
+
+    /** Lets {@code --build} run with the variables of this test, so that no two values test the same build unnoticed. */
     private Cell withBuild(Cell cell) {
         if (build.isEmpty() || !cell.choosesVariables() || !(cell.node() instanceof NodeSpec.Command command)) {
             return cell;
         }
-        return command.workplace()
-                .filter(setup -> setup.build().isEmpty()
-                        && setup.folder().equals(Path.of("").toAbsolutePath()))
-                .map(setup -> setup.with(setup.folder(), Optional.of(NodeSetup.NodeBuild.of(build))))
-                .map(setup ->
-                        cell.with(new NodeSpec.Command(command.executable(), command.arguments(), Optional.of(setup))))
-                .orElse(cell);
-    }
-
-    /** Only a node that {@link #isBuiltLater}, or that is in the current directory, gets a build for each test. */
-    private void warnOfBuildWithoutVariables(List<Cell> cells, Consumer<String> out) {
-        boolean lacksVariables = cells.stream()
-                .filter(Cell::choosesVariables)
-                .anyMatch(cell -> cell.setup()
-                        .flatMap(NodeSetup::build)
-                        .filter(own -> own.script().equals(build))
-                        .isEmpty());
-        if (builds != null && !build.isEmpty() && lacksVariables) {
-            out.accept("Warning: --build runs once, without the variables that the experiment varies. If it reads them,"
-                    + " write it as build: below the experiment's node.");
+        Path here = Path.of("").toAbsolutePath();
+        NodeSetup setup = command.workplace()
+                .orElseGet(() -> new NodeSetup(
+                        command.label(),
+                        command.mainFile().resolveSibling(""),
+                        Collections.emptySortedMap(),
+                        Optional.empty()));
+        if (setup.build().isEmpty() && setup.folder().startsWith(here)) {
+            NodeSetup.NodeBuild plain = NodeSetup.NodeBuild.of(build);
+            NodeSetup built =
+                    setup.with(setup.folder(), Optional.of(setup.folder().equals(here) ? plain : plain.in(here)));
+            return cell.with(new NodeSpec.Command(command.executable(), command.arguments(), Optional.of(built)));
         }
+        boolean isSettled = setup.build()
+                .filter(own -> own.script().equals(build) || own.revision().isPresent())
+                .isPresent();
+        // Without the working tree, each revision gets the script as its build.
+        if (isSettled || builds == null) {
+            return cell;
+        }
+        String node = setup.build().isPresent() ? "has a build of its own" : "is outside the current directory";
+        throw new UserError("--build: found that the experiment varies variables, and that " + command.label() + " "
+                + node + ", so the command cannot run for each value\n    write it as the key build of the node."
+                + " If it does not read these variables, run it yourself, and leave out --build");
     }
 
     /** Nobody expects the fixed arguments in our own experiments to reach their node, so these are not named. */
