@@ -1,6 +1,7 @@
 // Passes file descriptors through Unix sockets. fd_passing.h describes the interface.
 #include "core/fd_passing.h"
 
+#include "base/run.h"
 #include "core/memory.h"
 #include "core/resume.h"
 #include "core/threads.h"
@@ -32,11 +33,12 @@ static void attach_fd(struct fd_message *message, int fd) {
     memcpy(message->control + CMSG_LEN(0), &fd, sizeof fd);
 }
 
-// Sends `fd` through a socket of the process. Returns 0, or a negative errno.
-static long send_through(struct process *p, int socket, int fd) {
+// Sends `fd` through a socket of the thread. Returns 0, or a negative errno.
+static long send_through(struct thread *t, int socket, int fd) {
     struct fd_message message = fd_message_at((uint64_t) &message);
     attach_fd(&message, fd);
-    int copy = (int) syscall(SYS_pidfd_getfd, p->pidfd, socket, 0);
+    int copy = (int) syscall(SYS_pidfd_getfd, t->process->pidfd, socket, 0);
+    if (copy < 0 && t->waits_in_shim && !is_controlled) copy = take_fd(t, socket);
     if (copy < 0) return -EACCES;
     long result = sendmsg(copy, &message.header, MSG_DONTWAIT) < 0 ? -errno : 0;
     close(copy);
@@ -65,7 +67,7 @@ long give_fd(struct thread *t, uint64_t instruction, int fd, bool closes_on_exec
     long result = inject(t, instruction, SYS_socketpair, (uint64_t[6]){AF_UNIX, SOCK_DGRAM, 0, scratch_address(t)});
     if (result < 0) return result;
     if (!read_memory(t, scratch_address(t), pair, sizeof pair)) return -EFAULT;
-    result = send_through(t->process, pair[1], fd);
+    result = send_through(t, pair[1], fd);
     inject(t, instruction, SYS_close, (uint64_t[6]){pair[1]});
     long received = result < 0 ? result : receive_from(t, instruction, pair[0]);
     if (received < 0) {

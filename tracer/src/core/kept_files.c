@@ -25,6 +25,8 @@ static short places[MAX_THREADS];  // This is 1 plus the index of each thread's 
 
 bool has_kept_file(const struct thread *t) { return places[thread_index(t)]; }
 
+int copy_kept_file(const struct thread *t) { return fcntl(files[places[thread_index(t)] - 1].fd, F_DUPFD_CLOEXEC, 0); }
+
 static void keep(struct thread *t, int copy) {
     files[count] = (struct pollfd){copy, POLLIN, 0};
     waiters[count++] = thread_index(t);

@@ -20,6 +20,9 @@ void keep_epoll_instance(struct thread *t, int fd);
 // Returns whether a file is kept for the thread.
 bool has_kept_file(const struct thread *t);
 
+// Returns a copy of the thread's kept file, which the caller must close, or -1.
+int copy_kept_file(const struct thread *t);
+
 // Closes the file that is kept for the thread, if there is one.
 void release_kept_file(const struct thread *t);
 

@@ -22,4 +22,8 @@ void read_string(struct thread *t, uint64_t address, char *text, size_t size) {
     read_memory(t, address + room, text + room, size - 1 - room);
 }
 
-uint64_t scratch_address(struct thread *t) { return (REG_SP(&t->registers) - 1024) & ~63ULL; }
+uint64_t scratch_address(struct thread *t) {
+    // A goroutine that waits in the shim may have less room below its stack pointer.
+    if (t->waits_in_shim) return ((uint64_t) shared->shim_stacks[thread_index(t)] + 63) & ~63ULL;
+    return (REG_SP(&t->registers) - 1024) & ~63ULL;
+}

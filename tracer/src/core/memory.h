@@ -19,5 +19,6 @@ bool write_memory(struct thread *t, uint64_t address, const void *from, size_t s
 void read_string(struct thread *t, uint64_t address, char *text, size_t size);
 
 // Returns the address of unused memory in a stopped thread, for the arguments of a syscall. It is about 1 KiB below the
-// stack pointer, well past the red zone. All callers get the same address.
+// stack pointer, well past the red zone, or at the far end of the thread's stack for the shim. All callers get the same
+// address.
 uint64_t scratch_address(struct thread *t);

@@ -144,6 +144,7 @@ struct thread {
     uint32_t times_parked;       // It has been parked this many times.
     int parked_in_a_row;         // This many of its latest turns ended with parking, up to a limit.
     uint64_t registered_order;   // This equals `order` while READINESS_FD watches its file descriptor.
+    bool has_registered_itself;  // The shim has made that registration, which lasts until the wait ends.
     bool is_in_syscall;          // It is IN_KERNEL, and has entered its restarted syscall.
     bool has_stopped;            // The initial ptrace stop of the new thread has been reported.
     bool is_paused;              // It gets no turns, because of SIGSTOP or an emulated PTRACE_ATTACH.
@@ -191,6 +192,7 @@ struct shared_memory {
     bool has_output;                // The node had unread output when the shim last looked.
     bool is_observed;               // The shim must report each call that it answers, with ANSWERED_IN_SHIM.
     bool deschedules;               // A thread can lose the processor before it prints.
+    bool shim_registers;            // The shim registers waits with READINESS_FD, and takes its events.
     int shim_write_limit;           // The shim may execute writes to the file descriptors below this one.
     int processors;                 // Programs see this many processors. With 0, they see those of the host.
     int step_count;                 // The shim has begun this many steps that are not yet reported.

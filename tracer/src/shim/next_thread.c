@@ -4,11 +4,15 @@
 #include "arch/registers.h"
 #include "shared/decision.h"
 #include "shared/nanos.h"
+#include "shared/registrations.h"
 #include "shared/run_queue.h"
 #include "shim/entry.h"
 
 #include <sys/syscall.h>
 #include <time.h>
+
+// The shim takes fewer events than this from READINESS_FD, and leaves more to the tracer.
+enum { MAX_EVENTS = 16 };
 
 enum poll_outcome { NONE_READY, WOKE_ONE, NEEDS_TRACER };
 
@@ -32,11 +36,26 @@ static int add_polled_fds(struct thread *t, uint64_t address_space, struct pollf
     return count <= room && copy_from_program(polled, list, count * sizeof *list) ? count : -1;
 }
 
+// Stores the registered threads whose file descriptors are ready. Returns their number, or -1 if there may be more.
+static int add_registered_threads(uint64_t before, struct thread **waiting, struct pollfd *polled) {
+    struct epoll_event events[MAX_EVENTS];
+    long found = raw_syscall(&(struct syscall){SYS_epoll_pwait, {READINESS_FD, (uint64_t) events, MAX_EVENTS}});
+    int count = 0;
+    for (int i = 0; i < found; i++) {
+        // NOLINTNEXTLINE(clang-analyzer-core.CallAndMessage): the kernel has filled in the event.
+        struct thread *t = take_event(events[i]);
+        if (!t || !waits_for_fd(t) || t->order > before) continue;
+        polled[count].revents = (short) events[i].events;
+        waiting[count++] = t;
+    }
+    return found < 0 || found == MAX_EVENTS ? -1 : count;
+}
+
 // Makes one thread ready whose file descriptors are ready, as wake_fd_waiter does in the tracer. With `may_step`, the
 // same poll also finds out whether the node has unread output.
 static enum poll_outcome wake_fd_waiter_in_shim(uint64_t address_space, uint64_t before, bool may_step) {
-    struct pollfd polled[MAX_POLLED + 3];
-    struct thread *waiting[MAX_POLLED];
+    struct pollfd polled[MAX_POLLED + MAX_EVENTS];
+    struct thread *waiting[MAX_POLLED + MAX_EVENTS];
     int count = 0;
     bool has_others = false;
     FOR_EACH_THREAD (t) {
@@ -47,13 +66,20 @@ static enum poll_outcome wake_fd_waiter_in_shim(uint64_t address_space, uint64_t
         while (added-- > 0) waiting[count++] = t;
     }
     int end = count, outputs = may_step ? 2 : 0;
-    if (has_others) polled[end++] = (struct pollfd){READINESS_FD, POLLIN, 0};
+    if (has_others && !shared->shim_registers) polled[end++] = (struct pollfd){READINESS_FD, POLLIN, 0};
     for (int i = 0; i < outputs; i++) polled[end + i] = (struct pollfd){OUTPUT_FDS + i, POLLIN, 0};
     if (end + outputs) poll_now(polled, end + outputs);
     shared->has_output = !outputs || polled[end].revents || polled[end + 1].revents;
-    if (has_others && polled[count].revents) return NEEDS_TRACER;
+    if (has_others && shared->shim_registers) {
+        int added = add_registered_threads(before, waiting + count, polled + count);
+        if (added < 0) return NEEDS_TRACER;
+        count += added;
+    } else if (has_others && polled[count].revents) {
+        return NEEDS_TRACER;
+    }
     struct thread *first = first_polled(waiting, polled, count, before);
     if (!first) return NONE_READY;
+    if (!can_wake_from_shim(first)) return NEEDS_TRACER;
     if (first->reason == WAIT_POLL) end_wait(first);
     else make_ready(first, RESUME_EXECUTE, 0);
     return WOKE_ONE;

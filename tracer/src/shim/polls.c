@@ -4,6 +4,7 @@
 #include "shared/clock.h"
 #include "shared/nanos.h"
 #include "shared/output_writes.h"
+#include "shared/registrations.h"
 #include "shared/run_queue.h"
 #include "shim/entry.h"
 #include "shim/handover.h"
@@ -16,6 +17,27 @@
 #include <sys/socket.h>
 #include <sys/syscall.h>
 #include <time.h>
+
+static long change_registration(int operation, int fd, struct epoll_event event) {
+    return raw_syscall(&(struct syscall){SYS_epoll_ctl, {READINESS_FD, operation, fd, (uint64_t) &event}});
+}
+
+// Blocks a thread that waits for input on the file descriptor in its first argument. If the registration fails, for
+// example because another thread waits for the same file, the tracer watches it.
+static bool block_for_input(struct thread *t, struct syscall *call, enum wait_reason reason, nanos deadline) {
+    int fd = (int) call->args[0];
+    publish_syscall(t, call);
+    take_tables(t);
+    block_thread(t, reason, deadline);
+    t->has_registered_itself = shared->shim_registers && fd < FIRST_COPY_FD
+                               && !change_registration(EPOLL_CTL_ADD, fd, registration_of(t, EPOLLIN));
+    if (t->has_registered_itself) t->registered_order = t->order;
+    hand_over(t);
+    bool is_handled = finish_syscall(t, call);
+    if (t->has_registered_itself) change_registration(EPOLL_CTL_DEL, fd, (struct epoll_event){0});
+    t->has_registered_itself = false;
+    return is_handled;
+}
 
 bool shim_read(struct thread *t, struct syscall *call) {
     if (shared->traces_reads || (call->number == SYS_recvfrom && call->args[3] & MSG_WAITALL)) return false;
@@ -31,7 +53,7 @@ bool shim_read(struct thread *t, struct syscall *call) {
         if (t->enlarged_pipe != known)
             raw_syscall(&(struct syscall){SYS_fcntl, {call->args[0], F_SETPIPE_SZ, PIPE_SIZE}});
         t->enlarged_pipe = known;
-        return block_in_shim(t, call, WAIT_READ, NEVER);
+        return block_for_input(t, call, WAIT_READ, NEVER);
     }
     return execute_polling_call(t, call, -EAGAIN);
 }
@@ -50,7 +72,9 @@ bool shim_write(struct syscall *call) {
 // Polls once with `nonblocking`, which is `call` with a timeout of zero, and blocks if nothing is ready.
 static bool poll_until(struct thread *t, struct syscall *call, const struct syscall *nonblocking, nanos deadline) {
     long result = raw_syscall(nonblocking);
-    if (!result && deadline > shared->now) return block_in_shim(t, call, WAIT_POLL, deadline);
+    if (!result && deadline > shared->now)
+        return is_poll((long) call->number) ? block_in_shim(t, call, WAIT_POLL, deadline)
+                                            : block_for_input(t, call, WAIT_POLL, deadline);
     // A thread that keeps polling may be waiting for another thread.
     if (++shared->polls >= MAX_POLLS_PER_TURN) shim_yield(t, call);
     call->number = result;

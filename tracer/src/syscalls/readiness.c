@@ -9,6 +9,7 @@
 #include "core/other_users.h"
 #include "core/resume.h"
 #include "core/threads.h"
+#include "shared/registrations.h"
 #include "shared/run_queue.h"
 #include "shared/state.h"
 #include "syscalls/fd_polling.h"
@@ -20,8 +21,6 @@
 #include <sys/prctl.h>
 #include <sys/syscall.h>
 #include <unistd.h>
-
-enum { FIRST_COPY_FD = 400, MAX_EVENTS = 64 };
 
 static int epoll_fd = -1;
 
@@ -36,17 +35,22 @@ static bool find_single_fd(struct thread *t, struct pollfd *p) {
     return !is_poll(call) || (syscall_arg(t, 1) == 1 && read_memory(t, syscall_arg(t, 0), p, sizeof *p));
 }
 
+// Returns a copy that the caller must close, or -1.
+static int copy_awaited_fd(struct thread *t, int fd) {
+    return has_kept_file(t) ? copy_kept_file(t) : try_copy_fd(t->process, fd);
+}
+
 // Watches the file descriptor of a thread until it is ready once. The copy is closed at once, because it would keep a
 // connection open that the program closes. Each thread's copy has its own number, so that several threads can wait for
 // the same file.
 static void register_wait(struct thread *t) {
     struct pollfd p;
-    int wanted_fd = FIRST_COPY_FD + thread_index(t), copy = find_single_fd(t, &p) ? try_copy_fd(t->process, p.fd) : -1;
+    int wanted_fd = FIRST_COPY_FD + thread_index(t), copy = find_single_fd(t, &p) ? copy_awaited_fd(t, p.fd) : -1;
     if (copy < 0) return;
     enlarge_pipe(copy);
     int own = fcntl(copy, F_DUPFD_CLOEXEC, wanted_fd);
     close(copy);
-    struct epoll_event event = {(uint32_t) p.events | EPOLLONESHOT, {.u64 = t->order}};
+    struct epoll_event event = registration_of(t, (uint32_t) p.events | EPOLLONESHOT);
     if (own == wanted_fd
         && (!epoll_ctl(epoll_fd, EPOLL_CTL_MOD, own, &event) || !epoll_ctl(epoll_fd, EPOLL_CTL_ADD, own, &event)))
         t->registered_order = t->order;
@@ -58,7 +62,7 @@ static bool is_blocked_in_shim(struct thread *t) { return t->state == BLOCKED &&
 static bool install_readiness_fd(struct thread *t) {
     long pidfd = inject_syscall(t, SYS_pidfd_open, (uint64_t[6]){(uint64_t) getpid()});
     long copy = inject_syscall(t, SYS_pidfd_getfd, (uint64_t[6]){(uint64_t) pidfd, (uint64_t) epoll_fd});
-    if (copy < 0 && has_other_credentials(t)) copy = give_fd(t, 0, epoll_fd, true);
+    if (copy < 0 && (has_other_credentials(t) || !is_controlled)) copy = give_fd(t, 0, epoll_fd, true);
     long kept = inject_syscall(t, SYS_fcntl, (uint64_t[6]){(uint64_t) copy, F_DUPFD_CLOEXEC, READINESS_FD});
     if (pidfd >= 0) inject_syscall(t, SYS_close, (uint64_t[6]){(uint64_t) pidfd});
     if (copy >= 0) inject_syscall(t, SYS_close, (uint64_t[6]){(uint64_t) copy});
@@ -90,7 +94,7 @@ static bool waits_in_epoll(struct thread *t) {
 
 static void keep_awaited_file(struct thread *t) {
     // A node has few files, and its stored tests may depend on a waiter that wakes when its file descriptor is closed.
-    if (!is_copying_forbidden || is_controlled || !waits_for_fd(t)) return;
+    if (!is_copying_forbidden || is_controlled || !waits_for_fd(t) || t->registered_order == t->order) return;
     int fd = (int) syscall_arg(t, 0);
     if (t->reason == WAIT_READ) keep_pipe(t, fd);
     if (!waits_in_epoll(t)) return;
@@ -102,30 +106,27 @@ static void keep_awaited_file(struct thread *t) {
 // Stores the events for each thread that waits for a single file descriptor. A thread without events that is still
 // registered afterwards, or that has a kept file, cannot continue.
 static void collect_ready_events(short found[MAX_THREADS]) {
-    struct epoll_event events[MAX_EVENTS];
+    static struct epoll_event events[MAX_THREADS];
     if (epoll_fd < 0) {
         epoll_fd = epoll_create1(EPOLL_CLOEXEC);
         // Without this, Yama forbids programs to copy the file descriptor.
         prctl(PR_SET_PTRACER, PR_SET_PTRACER_ANY);
     }
     share_epoll_instance();
+    shared->shim_registers = !is_controlled && !is_refused && !uses_signalfd;
     FOR_EACH_THREAD (t) {
         found[thread_index(t)] = 0;
         if (is_refused) t->registered_order = 0;
-        else if (!uses_signalfd && waits_for_fd(t) && t->registered_order != t->order) register_wait(t);
         keep_awaited_file(t);
+        if (!is_refused && !uses_signalfd && waits_for_fd(t) && t->registered_order != t->order) register_wait(t);
     }
     poll_kept_files(found);
     int count;
-    do {
-        count = epoll_wait(epoll_fd, events, MAX_EVENTS, 0);
-        for (int i = 0; i < count; i++)
-            FOR_EACH_THREAD (t) {
-                if (t->order != events[i].data.u64) continue;
-                found[thread_index(t)] = (short) events[i].events;
-                t->registered_order = 0;
-            }
-    } while (count == MAX_EVENTS || (count < 0 && errno == EINTR));
+    while ((count = epoll_wait(epoll_fd, events, MAX_THREADS, 0)) < 0 && errno == EINTR) {}
+    for (int i = 0; i < count; i++) {
+        struct thread *t = take_event(events[i]);
+        if (t) found[thread_index(t)] = (short) events[i].events;
+    }
 }
 
 // Polls for a thread that is not registered. Only for a read does it matter which events have occurred.

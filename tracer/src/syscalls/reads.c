@@ -26,6 +26,7 @@ static bool is_nonblocking(struct thread *t, int fd) { return status_flags_of(t,
 
 void on_signalfd(struct thread *t) {
     uses_signalfd = true;
+    shared->shim_registers = false;
     FOR_EACH_THREAD (other) other->registered_order = 0;
     shared->traces_reads = 1;
     resume_thread(t);
