@@ -119,7 +119,7 @@ static nanos find_next_due(bool pipe_was_full) {
     static nanos delay;
     if (!pipe_was_full) delay = FULL_PIPE_DELAY;
     else delay = delay < SECOND ? delay * 2 : SECOND;
-    nanos next = first_ready() ? shared->now : next_deadline();
+    nanos next = find_first_threads().ready ? shared->now : next_deadline();
     if (pipe_was_full && next > shared->now + delay) next = shared->now + delay;
     if (next > shared->now + MILLISECOND && waits_for_real_time()) next = shared->now + MILLISECOND;
     return next;
@@ -151,7 +151,7 @@ static void run_step(nanos time, nanos steps_end, nanos continues_until) {
         // A thread is still ready if the clock has run far beyond the goal. That thread runs in the next step.
     } while (exit_status < 0
              && (feed_input() || receive_packets() || has_made_room
-                 || (!pipe_was_full && !first_ready() && advance_clock(shared->goal))));
+                 || (!pipe_was_full && !find_first_threads().ready && advance_clock(shared->goal))));
     note_logged_paths();
     if (exit_status >= 0) finish_stop();
     receive_packets();

@@ -95,7 +95,7 @@ static bool is_spinning(void) {
     FOR_EACH_THREAD (t) cpu += t->state == EXITED ? 0 : cpu_time(t);
     cpu = cpu > cpu_of_single_steps ? cpu - cpu_of_single_steps : 0;
     bool is_over_limit = shared->now < seen + SECOND / 10 && !has_started && cpu > cpu_seen + spin_limit
-                         && (is_controlled || first_ready() || next_deadline() != NEVER);
+                         && (is_controlled || find_first_threads().ready || next_deadline() != NEVER);
     if (has_started) spin_limit = max_computation();
     if (is_over_limit) spin_limit = SECOND / 10;
     if (is_over_limit || has_started || shared->now >= seen + SECOND / 10) {

@@ -6,22 +6,16 @@
 // Clock reads may carry a node this far past its goal before it is held back.
 #define SLACK (10 * MILLISECOND)
 
-static struct thread *find_exiting_thread(void) {
-    FOR_EACH_THREAD (t)
-        if (t->state == EXITING) return t;
-    return NULL;
-}
-
 static bool is_far_past_goal(void) { return shared->goal != NEVER && shared->now > shared->goal + SLACK; }
 
 struct decision decide_next(bool has_polled) {
-    struct thread *exiting = find_exiting_thread();
-    if (exiting) return (struct decision){.action = AWAIT_EXIT, .thread = exiting};
-    struct thread *ready = first_ready();
-    if (ready) return (struct decision){.action = is_far_past_goal() ? END_STEP : RUN_THREAD, .thread = ready};
+    struct first_threads first = find_first_threads();
+    if (first.exiting) return (struct decision){.action = AWAIT_EXIT, .thread = first.exiting};
+    if (first.ready)
+        return (struct decision){.action = is_far_past_goal() ? END_STEP : RUN_THREAD, .thread = first.ready};
     if (shared->next_timer <= shared->now) return (struct decision){.action = FIRE_TIMER};
 
-    struct thread *blocked = first_to_time_out();
+    struct thread *blocked = first.to_time_out;
     nanos time = blocked && blocked->deadline < shared->next_timer ? blocked->deadline : shared->next_timer;
     bool is_due = blocked && time <= shared->now;
     // A thread that is due lets those go first that have waited longer for a file descriptor.

@@ -24,12 +24,25 @@ static uint64_t rank(const struct thread *t) {
     return (hash ^ hash >> 31) * 0x94d049bb133111ebULL;
 }
 
-struct thread *first_ready(void) {
-    struct thread *first = NULL;
-    FOR_EACH_THREAD (t)
-        if (t->state == READY && !t->is_paused
-            && (!first || (t->is_sliced == first->is_sliced ? rank(t) < rank(first) : first->is_sliced)))
-            first = t;
+static bool runs_before(const struct thread *t, const struct thread *other) {
+    return t->is_sliced == other->is_sliced ? rank(t) < rank(other) : other->is_sliced;
+}
+
+static bool times_out_before(const struct thread *t, const struct thread *other) {
+    return t->deadline < other->deadline || (t->deadline == other->deadline && t->order < other->order);
+}
+
+struct first_threads find_first_threads(void) {
+    struct first_threads first = {0};
+    FOR_EACH_THREAD (t) {
+        if (t->state == BLOCKED && t->deadline != NEVER && !t->is_paused) {
+            if (!first.to_time_out || times_out_before(t, first.to_time_out)) first.to_time_out = t;
+        } else if (t->state == READY && !t->is_paused) {
+            if (!first.ready || runs_before(t, first.ready)) first.ready = t;
+        } else if (t->state == EXITING && !first.exiting) {
+            first.exiting = t;
+        }
+    }
     return first;
 }
 
@@ -98,15 +111,6 @@ void yield_thread(struct thread *t) {
     block_thread(t, WAIT_YIELD, shared->now + (CLOCK_READ_COST << (steps < 13 ? steps : 13)));
 }
 
-struct thread *first_to_time_out(void) {
-    struct thread *first = NULL;
-    FOR_EACH_THREAD (t)
-        if (t->state == BLOCKED && t->deadline != NEVER && !t->is_paused
-            && (!first || t->deadline < first->deadline || (t->deadline == first->deadline && t->order < first->order)))
-            first = t;
-    return first;
-}
-
 bool is_poll(long call) { return call == SYS_poll || call == SYS_ppoll; }
 
 bool end_wait(struct thread *t) {
@@ -120,12 +124,6 @@ bool end_wait(struct thread *t) {
         return false;
     }
     return true;
-}
-
-bool waits_for_fd(struct thread *t) {
-    return t->state == BLOCKED && !t->is_paused
-           && (t->reason == WAIT_READ || t->reason == WAIT_POLL || t->reason == WAIT_WRITE
-               || t->reason == WAIT_WRITABLE);
 }
 
 struct thread *first_polled(struct thread **waiting, const struct pollfd *polled, int count, uint64_t before) {

@@ -10,9 +10,16 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-// Returns the READY thread that runs next, or null. That is the one that has waited longest, or any one during a
-// preemption. Threads that seem to busy-wait go last.
-struct thread *first_ready(void);
+// Holds the first thread of each queue, or null if that queue is empty.
+struct first_threads {
+    // The READY thread that has waited longest, or any one during a preemption. Threads that seem to busy-wait go last.
+    struct thread *ready;
+    struct thread *to_time_out;  // The BLOCKED thread with the earliest deadline.
+    struct thread *exiting;
+};
+
+// Makes one pass over the thread table, which has hundreds of entries in a test on Maelstrom.
+struct first_threads find_first_threads(void);
 
 // Makes the threads due that have yielded or wait to retry a syscall. Call it when their condition may have changed.
 void wake_retrying_threads(void);
@@ -31,9 +38,6 @@ void block_thread(struct thread *t, enum wait_reason reason, nanos deadline);
 // the thread may be polling for something that takes time.
 void yield_thread(struct thread *t);
 
-// Returns the BLOCKED thread with the earliest deadline, or null if none has a deadline.
-struct thread *first_to_time_out(void);
-
 // Returns whether the syscall takes an array of struct pollfd. On arm64, C libraries implement poll with ppoll.
 bool is_poll(long call);
 
@@ -42,7 +46,11 @@ bool is_poll(long call);
 bool end_wait(struct thread *t);
 
 // Returns whether `t` could continue if one of its file descriptors became ready.
-bool waits_for_fd(struct thread *t);
+static inline bool waits_for_fd(struct thread *t) {
+    return t->state == BLOCKED && !t->is_paused
+           && (t->reason == WAIT_READ || t->reason == WAIT_POLL || t->reason == WAIT_WRITE
+               || t->reason == WAIT_WRITABLE);
+}
 
 // Chooses the thread to wake after a poll, or returns null. `waiting[i]` waits for `polled[i]`. The thread that has
 // waited longest wins, but a read that only found a hangup goes last. `before` is the highest `order` that the caller

@@ -157,7 +157,7 @@ nanos next_timer_deadline(void) {
 }
 
 nanos next_deadline(void) {
-    struct thread *t = first_to_time_out();
+    struct thread *t = find_first_threads().to_time_out;
     nanos timer = next_timer_deadline();
     return t && t->deadline < timer ? t->deadline : timer;
 }
