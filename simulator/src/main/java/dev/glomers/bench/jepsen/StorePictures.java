@@ -78,12 +78,12 @@ public final class StorePictures {
     }
 
     /** Passes on the lines that the nodes wrote after the test had begun, if the store has their times. */
-    private static void readLines(Path store, Consumer<LogLine> reader) {
+    private static void readLines(Path store, History history, Consumer<LogLine> reader) {
         try {
             if (!StoredTimeline.mayHaveTimesOfLogs(store)) {
                 return;
             }
-            new StoredTimeline(store).readWithoutMessages(entry -> {
+            new StoredTimeline(store, history).readTimedLines(entry -> {
                 long micros = entry.micros().orElse(-1);
                 if (entry.kind() == TimelineEntry.Kind.LOG && micros >= 0) {
                     reader.accept(LogLine.of(entry.node(), micros * 1_000, entry.text(), false));
@@ -96,7 +96,8 @@ public final class StorePictures {
 
     static void drawMessages(History history, Path store, Supplier<MessageJournal> journal) {
         try {
-            Optional<Spacetime> run = StoredSpacetime.of(store, history, journal, reader -> readLines(store, reader));
+            Optional<Spacetime> run =
+                    StoredSpacetime.of(store, history, journal, reader -> readLines(store, history, reader));
             if (run.isPresent()) {
                 run.get().writeInto(store);
             }

@@ -46,8 +46,13 @@ public final class StoredTimeline {
     private boolean isOfBench;
 
     public StoredTimeline(Path store) throws IOException {
+        this(store, historyIn(store));
+    }
+
+    /** For a caller who has read the store's history. */
+    StoredTimeline(Path store, History history) throws IOException {
         this.store = store;
-        this.history = historyIn(store);
+        this.history = history;
         this.scene = StoredSpacetime.scene(store, history);
         this.options = TestMap.read(store).<Map<?, ?>>map(TestMap::entries).orElse(Map.of());
         scene.ifPresent(known -> participants.addAll(known.nodes()));
@@ -137,8 +142,23 @@ public final class StoredTimeline {
                 false);
     }
 
+    /** Passes on the lines of the nodes' logs that have times, in order, and perhaps other entries between them. */
+    void readTimedLines(Consumer<TimelineEntry> reader) throws IOException {
+        if (TimedNodeLogs.timesIn(store).isEmpty()) {
+            readWithoutMessages(reader);
+            return;
+        }
+        try (TimedNodeLogs logs = nodeLogs()) {
+            logs.takeBefore(Long.MAX_VALUE, reader);
+        }
+    }
+
+    private TimedNodeLogs nodeLogs() throws IOException {
+        return new TimedNodeLogs(store, Math.round(zeroSeconds() * 1e6));
+    }
+
     private void read(Consumer<TimelineEntry> reader, boolean readsJournal) throws IOException {
-        try (TimedNodeLogs logs = new TimedNodeLogs(store, Math.round(zeroSeconds() * 1e6))) {
+        try (TimedNodeLogs logs = nodeLogs()) {
             Merge merge = new Merge(logs, reader, readsJournal);
             LogEntry.read(log(), merge::add, line -> {});
             merge.finish();
