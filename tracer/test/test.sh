@@ -46,6 +46,10 @@ expect 'a reader that is killed in a container' $'first\nrefused' \
 # It also keeps the epoll instance of a thread that it has had to poll several times, here because of the other process.
 expect 'a long wait for epoll in a container' $'5000 epoll found a byte\n5000 read it' \
   "$(in_container 'for _ in {1..30}; do sleep 0.25; done & build/program polls' | tail -n 2)"
+# The second reader cannot register the same pipe itself, and the readers still take turns.
+reader() { echo "while read -r line; do echo $1 \$line; done <&0"; }
+expect 'two readers of one pipe in a container' 'a 1 b 2 a 3 b 4' \
+  "$(in_container "for i in 1 2 3 4; do sleep 1; echo \$i; done | { $(reader a) & sleep 0.5; $(reader b); wait; }" | xargs)"
 expect 'no stops for pauses in Go' yes "$(run -r build/report build/races pauses; sed -n 's/.*"stops": [0-9][0-9]\{0,1\},.*/yes/p' build/report)"
 expect 'a thread that has no turn' $'bug in virtual-time\n125' "$(run build/races stray | grep -o 'bug in virtual-time'; echo "${PIPESTATUS[0]}")"
 broken_invariant() { run build/invariants "$1" | sed 's/.*broken invariant \([A-Z_]*\):.*/\1/'; echo "${PIPESTATUS[0]}"; }
