@@ -7,7 +7,6 @@ import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.runner.archive.PlainTempDir;
 import dev.glomers.runner.experiment.ExperimentFiles;
 import dev.glomers.runner.experiment.ExperimentReader;
-import dev.glomers.runner.programs.jvm.JavaSamples;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -16,6 +15,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.apache.commons.io.IOUtils;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,8 +89,8 @@ final class MaelstromCommandTest {
     @CsvSource({"21, true, /usr/bin/java", "21, false, java", "25, true, java"})
     void onlyAClassWithThePreviewsOfMaelstromsJavaRunsOnThat(int release, boolean usesPreview, String java)
             throws IOException {
-        Path classes = new JavaSamples(folder.resolve("app")).compile("classes", "N", JavaSamples.mainClass("N", ""));
-        byte[] bytes = Files.readAllBytes(classes.resolve("N.class"));
+        Path classes = Files.createDirectories(folder.resolve("app/classes"));
+        byte[] bytes = IOUtils.resourceToByteArray("/dev/glomers/runner/engine/MaelstromCommandTest.class");
         ByteBuffer.wrap(bytes).putShort(4, (short) (usesPreview ? -1 : 0)).putShort(6, (short) (44 + release));
         Files.write(classes.resolve("N.class"), bytes);
         PreparedTest test = test("{command: [java, --enable-preview, -cp, classes, N]}");
