@@ -5,6 +5,7 @@ import dev.glomers.bench.nemesis.FaultEffect;
 import dev.glomers.bench.nemesis.FaultEffects;
 import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.workload.Workloads;
+import dev.glomers.checkers.RepeatedElements;
 import dev.glomers.checkers.ResultMap;
 import dev.glomers.checkers.edn.Edn;
 import dev.glomers.checkers.edn.Ratio;
@@ -39,6 +40,7 @@ final class MetricsReader {
             1.0, Metric.PROPAGATION_MAX);
 
     private static final List<String> READS_OF_MAELSTROM = List.of("read", "poll");
+    private static final List<String> SETS_OF_MAELSTROM = List.of("broadcast", "g-set");
     private static final Quantile NEAREST_RANK = Quantile.withDefaults().with(Quantile.EstimationMethod.HF1);
 
     private final Map<Metric, Double> metrics = new EnumMap<>(Metric.class);
@@ -47,6 +49,10 @@ final class MetricsReader {
     static SortedMap<String, Double> of(TestResult test) {
         MetricsReader reader = new MetricsReader();
         test.verdict().ifPresent(verdict -> reader.addResults(verdict.results()));
+        if (test.scene().isEmpty() && reader.metrics.containsKey(Metric.STALE_COUNT)) {
+            // Only the history shows the duplicates in a set.
+            reader.metrics.remove(Metric.DUPLICATED_COUNT);
+        }
         test.scene().ifPresent(scene -> {
             reader.addHistory(scene);
             reader.addFaults(test.faultEffects());
@@ -148,6 +154,13 @@ final class MetricsReader {
         addService(scene);
         if (Workloads.names().contains(scene.name())) {
             addReadsAndWrites(scene);
+        }
+        boolean isUnnamedSet = scene.name().isEmpty() && metrics.containsKey(Metric.STALE_COUNT);
+        if (isUnnamedSet || SETS_OF_MAELSTROM.contains(scene.name())) {
+            // The results of these workloads always say 0, as Maelstrom's do.
+            metrics.computeIfPresent(
+                    Metric.DUPLICATED_COUNT,
+                    (metric, stated) -> (double) RepeatedElements.of(history).times().size());
         }
         double[] latencies = history.clientOps()
                 .filter(op -> op.type() == OpType.OK)
