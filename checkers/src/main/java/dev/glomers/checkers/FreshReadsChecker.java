@@ -7,17 +7,21 @@ import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.history.ProgramOps;
 import dev.glomers.checkers.text.Sentences;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a register whose reads may be stale for a limited time, such as a value behind a cache. No {@code read} may
  * return a value that had certainly been overwritten more than {@code limit} before the read began. An indeterminate
- * {@code write} may take effect at any time or never, so it overwrites nothing, and its value is never stale. A value
- * that nobody wrote counts as the initial one.
+ * {@code write} may take effect at any time or never, so it overwrites nothing, and its value is never stale.
+ *
+ * <p>The history does not record the initial value, so all reads of a value that nobody had written must agree on it. The
+ * set-up may have stored that value just before the first op, so a read may still miss it during the first {@code limit}.
  */
 public record FreshReadsChecker(Duration limit) implements Checker {
     @Override
@@ -28,13 +32,18 @@ public record FreshReadsChecker(Duration limit) implements Checker {
         RegisterWrites register = new RegisterWrites(history, false);
         writes.forEach(write -> register.add(write, write.value(), Edn.canonical(write.value())));
 
-        Errors errors = new Errors(ConvergenceChecker.STALENESS_EXCEEDED);
+        Errors errors = new Errors(ConvergenceChecker.STALENESS_EXCEEDED, SetChecker.UNEXPECTED_VALUE);
         List<Op> reads = history.clientOps().filter(op -> op.isOk("read")).toList();
+        List<Op> ofInitialValue = new ArrayList<>();
         for (Op read : reads) {
             Op began = register.began(read);
             Optional<RegisterWrites.Write> overwrite = register.overwriteInRealTime(Edn.canonical(read.value()), read)
                     .filter(write -> isDue(write.end(), began));
             if (overwrite.isEmpty()) {
+                if (!register.wasWrittenBefore(Edn.canonical(read.value()), read)
+                        && (read.value() != null || isDue(history.ops().get(0), began))) {
+                    ofInitialValue.add(read);
+                }
                 continue;
             }
             if (read.value() != null && writes.stream().noneMatch(write -> haveSameForm(write.value(), read.value()))) {
@@ -46,9 +55,27 @@ public record FreshReadsChecker(Duration limit) implements Checker {
                     read,
                     overwrite.get().end());
         }
+        judgeInitialValue(ofInitialValue, errors);
         return missingEvidence(history)
                 .map(MissingEvidence::verdict)
                 .orElseGet(() -> errors.verdict(Edn.map("read-count", (long) reads.size())));
+    }
+
+    private static void judgeInitialValue(List<Op> reads, Errors errors) {
+        for (Op read : reads) {
+            Op first = reads.get(0);
+            if (!Objects.equals(Edn.canonical(read.value()), Edn.canonical(first.value()))) {
+                String explanation =
+                        "Process %s, and process %s. No write explains either, and only one can be the initial value."
+                        .formatted(describe(first), describe(read));
+                errors.addWithTwoOps(SetChecker.UNEXPECTED_VALUE, explanation, read, first);
+            }
+        }
+    }
+
+    private static String describe(Op read) {
+        String value = read.value() == null ? "no value" : OpText.value(read.value());
+        return read.shownProcess() + " read " + value + " at " + OpText.time(read);
     }
 
     /** Whether a read that began then must reflect the write with this acknowledgement. */
@@ -67,11 +94,9 @@ public record FreshReadsChecker(Duration limit) implements Checker {
 
     private String explanation(Op read, Op began, RegisterWrites.Write overwrite) {
         long ageNanos = began.timeNanos() - overwrite.end().timeNanos();
-        return "Process %s read %s at %s, but the write of %s had been acknowledged at %s, %s ms before the read began."
+        return "Process %s, but the write of %s had been acknowledged at %s, %s ms before the read began."
                         .formatted(
-                                read.shownProcess(),
-                                read.value() == null ? "no value" : OpText.value(read.value()),
-                                OpText.time(read),
+                                describe(read),
                                 OpText.value(overwrite.value()),
                                 OpText.time(overwrite.end()),
                                 Duration.ofNanos(ageNanos).toMillis())

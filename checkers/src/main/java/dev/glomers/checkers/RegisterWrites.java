@@ -53,6 +53,12 @@ final class RegisterWrites {
         return byValue.containsKey(value);
     }
 
+    /** Whether a write of this value had begun when the read ended. */
+    boolean wasWrittenBefore(@Nullable Object value, Op read) {
+        return byValue.getOrDefault(value, List.of()).stream()
+                .anyMatch(write -> write.invocation.index() < read.index());
+    }
+
     Op began(Op read) {
         return history.invocation(read).orElse(read);
     }

@@ -76,6 +76,7 @@ class AnomaliesTest {
         convergence | stale-read | | 0:write 1; 0:write 2; 0:read! => 1
         convergence | staleness-exceeded | | 0:write 1; 0:write 2; 1:read => 1; 0:read! => 2
         fresh | staleness-exceeded | | 0:write 1; 0:write 2; 1:read => 1
+        fresh | unexpected-value | | 1:read => 7; 1:read => 8; 0:write 1; 1:read => 1
         none | nonempty-result | | 0:read => [1]
         counter-limits | counter-out-of-range | | 0:add 1; 0:add -2
         rate-limit | rate-exceeded | | 0:add 1; 0:add 1

@@ -301,9 +301,9 @@ checks:
     evidence: A read must begin more than `within` after an acknowledged write.
     misses: >-
       Repeated values and frequent writes can hide a stale read. So write `$unique` values, and add a final read in case
-      each write repairs the cache. The value of an indeterminate write never counts as stale. A value that nobody wrote
-      is taken for the initial value.
-    anomalies: [staleness-exceeded]
+      each write repairs the cache. The value of an indeterminate write never counts as stale. A history does not record
+      the initial value, so reads may show one value that nobody wrote, until the first write is due.
+    anomalies: [staleness-exceeded, unexpected-value]
     node: lin-kv
     example: |
       keys: 5
