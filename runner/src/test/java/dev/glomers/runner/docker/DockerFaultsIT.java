@@ -117,7 +117,7 @@ final class DockerFaultsIT {
     }
 
     @Test
-    void aNodeThatEatsAllMemoryIsKilledAndTheHarnessLivesToTellIt() throws Exception {
+    void aNodeThatTheKernelKillsForItsMemoryLeavesItsTestUndecided() throws Exception {
         Command.Ended ended = glomers("""
                 question: What if a node eats all memory?
                 workload: echo
@@ -127,10 +127,10 @@ final class DockerFaultsIT {
                   # The test ends with the node. Some machines need many seconds to hand out that much.
                   - {name: greedy, node: NODES/greedy.sh, options: {time-limit: 300}}
                   - {name: right, node: NODES/echo.sh}
-                """).run().expect(1);
+                """).run().expect(4);
 
         String greedy = ending("greedy");
-        assertTrue(greedy.startsWith("crashed: "), greedy);
+        assertTrue(greedy.startsWith("out-of-memory: "), greedy);
         assertTrue(
                 greedy.contains("the container ran out of its 592 MiB of memory, so a process in it was killed"),
                 greedy);

@@ -30,9 +30,9 @@ public enum CellStatus implements Labeled {
         return this != NOT_BUILT && this != NOT_HANDED_IN && this != NOT_RUN;
     }
 
-    /** Whether Glomers or the machine ended the test, which can happen to correct nodes. */
+    /** Whether Glomers or the machine ended the test or lost its results, which can happen to correct nodes. */
     public boolean isCutOff() {
-        return this == TIMED_OUT || this == OUT_OF_MEMORY;
+        return this == TIMED_OUT || this == OUT_OF_MEMORY || this == UNREADABLE;
     }
 
     public boolean isVerdict() {

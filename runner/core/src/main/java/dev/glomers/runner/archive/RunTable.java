@@ -135,7 +135,7 @@ public record RunTable(
         for (String[] row : rows) {
             boolean needsRecord = switch (status(row)) {
                 case VALID -> grade(row) == Grade.MISSED || !row[index("warnings")].isEmpty();
-                case UNKNOWN, CRASHED, UNREADABLE -> true;
+                case UNKNOWN, CRASHED, UNREADABLE, TIMED_OUT, OUT_OF_MEMORY -> true;
                 default -> false;
             };
             String id = row[index("cell")];

@@ -15,8 +15,6 @@ import dev.glomers.bench.process.cache.UsedFiles;
 import dev.glomers.bench.process.load.LoadMonitor;
 import dev.glomers.bench.process.os.DryRun;
 import dev.glomers.bench.process.program.InheritedVariables;
-import dev.glomers.bench.support.store.WarningsFile;
-import dev.glomers.checkers.text.Warning;
 import dev.glomers.runner.support.Unpacker;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -413,7 +411,7 @@ public final class DockerEngine implements Engine {
     }
 
     private HarnessOutcome ended(ContainerState state, Optional<Path> store, Attempt attempt)
-            throws IOException, InterruptedException {
+            throws InterruptedException {
         int exitCode = Math.toIntExact(state.getExitCodeLong());
         boolean isKilled = isKilled(state);
         if (!Boolean.TRUE.equals(state.getOOMKilled())) {
@@ -422,18 +420,11 @@ public final class DockerEngine implements Engine {
                     : new HarnessOutcome.Ended(exitCode, store);
         }
         String why = "the container ran out of its " + maelstrom.memory().whole() + " MiB of memory";
-        if (isKilled) {
-            String fix = ", so the engine was killed; --node-memory allows its nodes more";
-            return new HarnessOutcome.OutOfMemory(why + fix, store);
-        }
-        // The kernel killed a node, and the harness continued.
+        // A harness that goes on after the kernel has killed a node blames that node, so its verdict does not count.
+        String victim = isKilled ? "the engine" : "a process in it";
         attempt.used().ifPresent(UsedFiles::noteChance);
-        Files.writeString(attempt.console(), "\nWarning: " + why + "\n", StandardOpenOption.APPEND);
-        if (store.isPresent()) {
-            WarningsFile.add(
-                    store.get(), new Warning(Warning.Kind.ENVIRONMENT, "", why + ", so a process in it was killed"));
-        }
-        return new HarnessOutcome.Ended(exitCode, store);
+        return new HarnessOutcome.OutOfMemory(
+                why + ", so " + victim + " was killed; --node-memory allows its nodes more", store);
     }
 
     /**

@@ -98,7 +98,7 @@ public sealed interface HarnessOutcome {
     }
 
     /**
-     * The harness was killed because memory was short.
+     * The harness or a node was killed because memory was short.
      *
      * @param what what happened, and a fix
      */

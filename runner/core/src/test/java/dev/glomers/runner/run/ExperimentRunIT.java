@@ -173,7 +173,7 @@ final class ExperimentRunIT {
                 statuses(archived));
         assertEquals(1, engineFailures(archived));
         assertEquals(
-                List.of("times-out"),
+                List.of("times-out", "cut"),
                 archived.cells().stream()
                         .filter(cell -> cell.outcome() == Outcome.UNDECIDED)
                         .map(CellRecord::id)

@@ -113,10 +113,14 @@ public record CellResult(
             return test.areNodesToBlame();
         }
         Set<Warning.Kind> lasting = EnumSet.of(Warning.Kind.CRASH, Warning.Kind.HANG, Warning.Kind.MUTED);
-        return harnessFailure.filter(HarnessFailure::areNodesToBlame).isPresent()
-                || test.warnings().stream()
+        return switch (harnessFailure.orElseThrow().blame()) {
+            case NODES -> true;
+            case MACHINE -> false;
+            case OPEN ->
+                test.warnings().stream()
                         .anyMatch(warning -> lasting.contains(warning.kind())
                                 && !warning.node().isEmpty());
+        };
     }
 
     /** Whether the test ended early because a node answered too late, which a busy machine can cause. */

@@ -9,14 +9,22 @@ import java.util.Optional;
 
 /**
  * Why a harness could not bring a test to its end, or why its results are unusable.
- *
- * @param areNodesToBlame whether a node is known to have kept the harness from ending
  */
-public record HarnessFailure(CellStatus status, String explanation, boolean areNodesToBlame) {
+public record HarnessFailure(CellStatus status, String explanation, Blame blame) {
     private static final int MAX_REASON_LENGTH = 300;
 
+    /** What the failure itself says about the nodes. */
+    public enum Blame {
+        /** A node has kept the harness from ending. */
+        NODES,
+        /** The machine has killed a process, which explains any trouble of the nodes. */
+        MACHINE,
+        /** The nodes are to blame if one of them has crashed, hung or been muted. */
+        OPEN
+    }
+
     public HarnessFailure(CellStatus status, String explanation) {
-        this(status, explanation, false);
+        this(status, explanation, Blame.OPEN);
     }
 
     /** @param hasHistory whether the last operation had completed */

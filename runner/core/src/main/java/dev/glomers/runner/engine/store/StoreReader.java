@@ -9,6 +9,7 @@ import dev.glomers.checkers.text.Cut;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.archive.results.HarnessFailure;
+import dev.glomers.runner.archive.results.HarnessFailure.Blame;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -48,12 +49,14 @@ public final class StoreReader {
             return ranOutOfHeap();
         }
         String waiting = run.waitingForNodes();
-        return unchecked().with(new HarnessFailure(CellStatus.TIMED_OUT, waiting + explanation, !waiting.isEmpty()));
+        Blame blame = waiting.isEmpty() ? Blame.OPEN : Blame.NODES;
+        return unchecked().with(new HarnessFailure(CellStatus.TIMED_OUT, waiting + explanation, blame));
     }
 
-    /** For a test whose harness was killed because it used too much memory. */
+    /** For a test in which the harness or a node was killed because memory was short. */
     public CellResult outOfMemory(String whatHappened) {
-        return failed(CellStatus.OUT_OF_MEMORY, "Out of memory: " + whatHappened + ".");
+        String explanation = "Out of memory: " + whatHappened + ".";
+        return unchecked().with(new HarnessFailure(CellStatus.OUT_OF_MEMORY, explanation, Blame.MACHINE));
     }
 
     public CellResult read(int exitCode) {
@@ -105,11 +108,7 @@ public final class StoreReader {
     }
 
     private CellResult unreadable(String why) {
-        return failed(CellStatus.UNREADABLE, why);
-    }
-
-    private CellResult failed(CellStatus status, String explanation) {
-        return unchecked().with(new HarnessFailure(status, explanation));
+        return unchecked().with(new HarnessFailure(CellStatus.UNREADABLE, why));
     }
 
     private CellResult unchecked() {

@@ -1,6 +1,7 @@
 package dev.glomers.runner.engine.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.glomers.bench.jepsen.TestContext;
@@ -63,6 +64,32 @@ final class StoreReaderTest {
         double p50 = findings.metrics().getOrDefault("op-latency.p50", Double.NaN);
         double max = findings.metrics().getOrDefault("op-latency.max", Double.NaN);
         assertTrue(0 < p50 && p50 <= max, findings.metrics()::toString);
+    }
+
+    @Test
+    void theValuesThatASetShowsTwiceAreCountedAlthoughItsResultsSay0() throws IOException {
+        Files.writeString(
+                folder.resolve("results.edn"),
+                "{:valid? true, :workload {:valid? true, :stale-count 0, :duplicated-count 0}}");
+        Path console = folder.resolve("console.txt");
+        assertFalse(new StoreReader(Optional.of(folder), console).read(0).metrics().containsKey("duplicated-count"));
+
+        Files.writeString(folder.resolve("history.edn"), """
+                {:index 0, :time 0, :type :invoke, :process 0, :f :broadcast, :value 1}
+                {:index 1, :time 1, :type :ok, :process 0, :f :broadcast, :value 1}
+                {:index 2, :time 2, :type :invoke, :process 0, :f :read, :value nil}
+                {:index 3, :time 3, :type :ok, :process 0, :f :read, :value [1 1 1]}
+                """);
+        assertEquals(1.0, new StoreReader(Optional.of(folder), console).read(0).metrics().get("duplicated-count"));
+    }
+
+    @Test
+    void aNodeIsNotBlamedForACrashIfTheKernelHasKilledAProcess() throws IOException {
+        WarningsFile.add(folder, new Warning(Warning.Kind.CRASH, "n0", "Node n0 crashed with exit status 137"));
+        StoreReader reader = new StoreReader(Optional.of(folder), folder.resolve("console.txt"));
+
+        assertFalse(reader.outOfMemory("the container ran out").areNodesToBlame());
+        assertTrue(reader.read(0).areNodesToBlame(), "unreadable results hide no crash");
     }
 
     @Test
