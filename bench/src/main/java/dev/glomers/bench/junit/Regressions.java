@@ -1,5 +1,6 @@
 package dev.glomers.bench.junit;
 
+import dev.glomers.bench.explain.Explanation;
 import dev.glomers.bench.input.SavedTests;
 import dev.glomers.bench.regression.Regression;
 import dev.glomers.bench.regression.RegressionFile;
@@ -31,8 +32,8 @@ public final class Regressions {
     private Regressions() {}
 
     /**
-     * One test for each {@code .txt} file of a directory. A test whose scenario no longer plays as it did prints a
-     * warning to stderr.
+     * One test for each {@code .txt} file of a directory. A test that does not show that its bug is gone fails. If only
+     * a variation of its scenario still applies, it prints a warning to stderr.
      *
      * @throws IllegalArgumentException if the directory has no such file, so that a wrong path cannot pass
      */
@@ -65,6 +66,9 @@ public final class Regressions {
                 + (findings.isEmpty()
                         ? " has no valid verdict."
                         : " fails: " + findings.get(0).words()));
+        decision.outcome().observed().stream()
+                .filter(each -> each.kind() == Explanation.Kind.DOUBT)
+                .forEach(each -> lines.add(each.text()));
         lines.addAll(warnings);
         lines.add("To see the whole explanation: glomers replay " + ShellWords.quoted(file));
         throw new AssertionError(ControlCharacters.escaped(String.join("\n", lines)));

@@ -12,6 +12,7 @@ import dev.glomers.bench.input.TestDraft;
 import dev.glomers.bench.junit.Regressions;
 import dev.glomers.bench.plan.Launch;
 import dev.glomers.bench.plan.TestPlan;
+import dev.glomers.bench.session.Status;
 import dev.glomers.node.Node;
 import dev.glomers.node.Protocol;
 import dev.glomers.wire.Json;
@@ -105,6 +106,19 @@ final class RegressionIT {
         assertTrue(String.join("", notes).contains(warning), notes::toString);
     }
 
+    private static void assertUndecided(Regression.Decision decision) {
+        assertEquals(Status.UNKNOWN, decision.outcome().status());
+        assertFalse(decision.outcome().areNodesToBlame());
+    }
+
+    @Test
+    void anUnshrunkTestWithoutAVerdictLeavesTheTestUndecided() throws IOException {
+        String text = "#: variations 0\n#: unshrunk --time-limit 2 --rate %s --seed 7\n" + PARTITION;
+
+        assertUndecided(decide(text.formatted(0), set("share", 3)));
+        assertDecided(true, "", decide(text.formatted(10), set("share", 3)));
+    }
+
     @Test
     void theTestFailsWithTheBugAndPassesQuietlyWithoutIt() throws IOException {
         for (String text : List.of(LOST_MESSAGE, PARTITION)) {
@@ -139,7 +153,7 @@ final class RegressionIT {
     }
 
     @Test
-    void aScenarioThatNoLongerPlaysPassesOnlyWithAWarning() throws IOException {
+    void aScenarioThatNoLongerAppliesIsUndecidedUntilItsMarkIsDeleted() throws IOException {
         Supplier<Protocol> silent = slowSet(3, Duration.ofSeconds(7));
         Supplier<Protocol> withHeartbeats = () -> node -> {
             silent.get().start(node);
@@ -149,7 +163,11 @@ final class RegressionIT {
                     () -> node.peers().forEach(peer -> node.send(peer, Json.body("heartbeat"))));
         };
 
-        assertDecided(true, "line 3", decide(PARTITION, withHeartbeats));
+        Regression.Decision decision = decide(PARTITION, withHeartbeats);
+        assertDecided(false, "line 3", decision);
+        assertUndecided(decision);
+        String updated = PARTITION.replace("add 1  # succeeded", "add 1\n8000 client 0 add 2  # succeeded");
+        assertDecided(true, "", decide(updated.replace("10200", "20200"), withHeartbeats));
         // A partition that drops nothing cannot explain the refusal.
         assertDecided(false, "line 3", decide(PARTITION, silent));
     }

@@ -11,6 +11,7 @@ import dev.glomers.bench.session.recording.Recording;
 import dev.glomers.checkers.Checks;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.checkers.text.Sentences;
+import dev.glomers.checkers.text.Warning;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,10 +23,14 @@ import java.util.stream.Collectors;
 /**
  * Decides whether the bug of a regression test is gone. That its scenario passes is not enough, since any change of the
  * program can move the bug out of the scenario's way. So variations and the unshrunk test follow, and the result says
- * if the scenario no longer does what it did. Any failure of these runs fails the test, also if it is another bug.
+ * if the scenario no longer does what it did. Any failure of these runs fails the test, also if it is another bug. The
+ * test is undecided if neither the scenario nor a variation applies, or if the unshrunk test reaches no verdict.
  */
 public final class Regression {
     private static final int MAX_DEPARTURES = 3;
+
+    /** One seed can leave a correct program without a verdict, and would do so in every run. */
+    private static final int MAX_UNSHRUNK_SEEDS = 3;
 
     private final PreparedTest test;
     private final Scenario scenario;
@@ -33,7 +38,10 @@ public final class Regression {
     private final List<String> warnings = new ArrayList<>();
 
     /** Why the scenario has not passed, although its checkers accept it. */
-    private final List<Explanation> doubts = new ArrayList<>();
+    private final List<Explanation> gaps = new ArrayList<>();
+
+    /** Why the test is undecided, although the nodes are not to blame. */
+    private final List<Warning> doubts = new ArrayList<>();
 
     /**
      * The run that decides a regression test.
@@ -68,12 +76,13 @@ public final class Regression {
         Regression regression = new Regression(test, file.get());
         Decision decision = regression.decide(
                 Trial.of(Variation.none(test.plan(), regression.scenario), exact.result(), recording));
-        if (decision.outcome().equals(exact.result().with(regression.doubts, List.of()))) {
+        if (decision.outcome().equals(regression.judged(exact.result()))) {
             return new FinishedTest(exact.request(), decision.outcome(), exact.store(), exact.replay())
                     .withNotes(regression.warnings);
         }
         TemporaryDirectory.delete(exact.store().orElseThrow().directory());
-        return runner.run(decision.test(), Trial.OWN_WARNINGS);
+        FinishedTest other = runner.run(decision.test(), Trial.OWN_WARNINGS);
+        return new FinishedTest(other.request(), regression.judged(other.result()), other.store(), other.replay());
     }
 
     private Decision decide(Trial exact) {
@@ -99,9 +108,10 @@ public final class Regression {
                 standIn = standIn.or(() -> Optional.of(trial));
             }
         }
-        if (file.unshrunk().isPresent()) {
+        boolean isUnshrunkOpen = file.unshrunk().isPresent();
+        for (int number = 0; isUnshrunkOpen && number < MAX_UNSHRUNK_SEEDS; number++) {
             Trial whole =
-                    Trial.of(Variation.unshrunk(test.plan(), file.unshrunk().get()));
+                    Trial.of(Variation.unshrunk(test.plan(), file.unshrunk().orElseThrow(), number));
             if (whole.shows(file.bug())) {
                 warnings.add("The scenario itself no longer shows " + file.bug() + ", but the unshrunk test does: "
                         + whole.test().describe() + ".");
@@ -110,15 +120,20 @@ public final class Regression {
             // The load of the hunt that found the bug can explain missing responses, unless the nodes never recovered.
             if (whole.hasFailed() || whole.outcome().lastingGap().isPresent()) {
                 withOtherFailure = withOtherFailure.or(() -> Optional.of(whole));
-            } else if (!whole.outcome().isValid()) {
-                warnings.add("The unshrunk test has no verdict, so it does not show that the bug is gone.");
             }
+            isUnshrunkOpen = withOtherFailure.isEmpty() && !whole.outcome().isValid();
         }
         if (withOtherFailure.isPresent()) {
             Trial other = withOtherFailure.get();
             warnings.add("The scenario itself no longer shows " + file.bug() + ", but a variation has another failure: "
                     + other.test().describe() + ".");
             return decision(other);
+        }
+        if (isUnshrunkOpen) {
+            doubt(
+                    "The unshrunk test has no verdict with " + MAX_UNSHRUNK_SEEDS
+                            + " seeds, so it does not show that the bug is gone",
+                    "lower the load or raise the time limit in the line \"#: unshrunk\"");
         }
         return plays(exact) || test.plan().workload().sendsPairs() ? decision(exact) : withoutScenario(exact, standIn);
     }
@@ -145,18 +160,28 @@ public final class Regression {
                     "No " + String.join(" or ", rejected)
                             + " succeeded, so the test does not show that the bug is gone",
                     "update the scenario. If the fix refuses the request on purpose, delete the line's \"# succeeded\"");
-            doubts.add(new Explanation(Explanation.Kind.MISSING_EVIDENCE, "", why.text(), Checks.STATS, List.of()));
+            gaps.add(new Explanation(Explanation.Kind.MISSING_EVIDENCE, "", why.text(), Checks.STATS, List.of()));
             warnings.add((changed + others).strip());
             return decision(exact);
         }
-        if (!control.outcome().isValid() || !exact.outcome().isValid()) {
+        if (!control.outcome().isValid()) {
             warnings.add(changed + others + "This verdict is that of a test with random ops and no faults.");
             return decision(control);
         }
-        warnings.add(
-                changed + others + "The program passes a test with random ops and no faults. If the fix intends"
-                        + " this change, delete the line's \"# succeeded\", or the rule. Otherwise, this test may miss the bug.");
-        return decision(exact);
+        warnings.add(changed + others + "The program passes a test with random ops and no faults.");
+        doubt(
+                "The scenario no longer applies, so the test does not show that the bug is gone",
+                "update the scenario. If the fix intends this change, delete the line's \"# succeeded\", or the rule");
+        return decision(exact.outcome().isValid() ? exact : control);
+    }
+
+    private void doubt(String cause, String hint) {
+        String why = Sentences.withHint(cause, hint).text();
+        doubts.add(new Warning(Warning.Kind.FEW_RESULTS, "", why));
+    }
+
+    private TestResult judged(TestResult result) {
+        return result.with(gaps, doubts);
     }
 
     private String departures(Trial trial) {
@@ -171,8 +196,6 @@ public final class Regression {
     }
 
     private Decision decision(Trial trial) {
-        return new Decision(
-                trial.test().insteadOf(test).withNotes(warnings),
-                trial.outcome().with(doubts, List.of()));
+        return new Decision(trial.test().insteadOf(test).withNotes(warnings), judged(trial.outcome()));
     }
 }

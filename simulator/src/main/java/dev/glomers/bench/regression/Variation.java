@@ -68,8 +68,14 @@ record Variation(TestPlan plan, Optional<Scenario> scenario, List<String> change
 
     /** The test from which the scenario of this plan was shrunk. */
     static Variation unshrunk(TestPlan plan, UnshrunkTest original) {
+        return unshrunk(plan, original, 0);
+    }
+
+    /** @param number how much higher the seed is than that of the original */
+    static Variation unshrunk(TestPlan plan, UnshrunkTest original, int number) {
         TestPlan whole = original.applyTo(plan);
-        return new Variation(whole, Optional.empty(), List.of("random ops with seed " + whole.seed()));
+        long seed = whole.seed() + number;
+        return new Variation(whole.withSeed(seed), Optional.empty(), List.of("random ops with seed " + seed));
     }
 
     /** A variation of a test that has no scenario. */
