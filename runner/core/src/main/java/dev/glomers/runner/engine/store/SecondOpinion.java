@@ -12,6 +12,7 @@ import dev.glomers.checkers.text.Warning.Kind;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.archive.results.HarnessFailure;
+import dev.glomers.runner.archive.results.HarnessFailure.Blame;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -61,11 +62,11 @@ public final class SecondOpinion {
         if (ours.isEmpty()) {
             return result;
         }
-        return result.with(new HarnessFailure(
-                result.status(),
-                result.explanation()
-                        + " The history is kept: glomers check can judge it. A second opinion from Glomers' checkers"
-                        + " (" + JUDGE + "): " + ours));
+        String explanation = result.explanation()
+                + " The history is kept: glomers check can judge it. A second opinion from Glomers' checkers"
+                + " (" + JUDGE + "): " + ours;
+        Blame blame = result.harnessFailure().map(HarnessFailure::blame).orElse(Blame.OPEN);
+        return result.with(new HarnessFailure(result.status(), explanation, blame));
     }
 
     /** Adds a warning if our verdict differs from the harness's, or if there is none. */

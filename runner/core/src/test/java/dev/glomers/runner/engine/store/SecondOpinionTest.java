@@ -89,6 +89,19 @@ final class SecondOpinionTest {
     }
 
     @Test
+    void itDoesNotShiftTheBlameToANodeThatTheKernelHasKilled() throws IOException {
+        history("x");
+        CellResult killed = new StoreReader(Optional.of(folder), folder.resolve("console.txt")).outOfMemory("it ran out");
+
+        CellResult judged = SecondOpinion.beside(killed, Optional.of(folder));
+
+        assertTrue(judged.explanation().contains("A second opinion"), judged::explanation);
+        assertEquals(
+                HarnessFailure.Blame.MACHINE,
+                judged.harnessFailure().orElseThrow().blame());
+    }
+
+    @Test
     void itSaysWhatIsWrong() throws IOException {
         history("x");
 
