@@ -51,7 +51,8 @@ final class TracedJvm {
                 "-Xms" + initialMib + "m",
                 "-Xmn" + initialMib * 3 / 8 + "m",
                 // The heap's address decides how pointers are compressed, and a system property tells programs.
-                "-XX:HeapBaseMinAddress=32g",
+                // The class-data archive belongs at 32g, and the JVM would have to rewrite it for any other address.
+                "-XX:HeapBaseMinAddress=64g",
                 // By default, soft references live for one second per free MiB.
                 "-XX:SoftRefLRUPolicyMSPerMB=100000000",
                 // A JVM reads the clock whenever it looks at the limits of its container.
