@@ -82,6 +82,7 @@
 
 (when known-release?
   (wrap! 'clojure.core 'refer with-shortcuts)
+  (defer! 'byte-streams '[convert to-input-stream to-line-seq transfer])
   (defer! 'incanter.core '[gamma pow regularized-beta])
   (defer! 'jepsen.web '[serve!])
   (when (and workload (every? compiled? ["maelstrom/core" "jepsen/checker"]))

@@ -6,6 +6,7 @@
             [glomers.patching :refer [known-release? wrap!]]
             [glomers.printing])
   (:import (clojure.lang PersistentHashMap)
+           (java.io BufferedReader ByteArrayInputStream IOException InputStream InputStreamReader)
            (java.nio ByteBuffer)
            (java.nio.channels FileChannel)))
 
@@ -21,6 +22,34 @@
            (if (and (string? source) (instance? FileChannel sink) (= more [{:close? false}]))
              (.write ^FileChannel sink (ByteBuffer/wrap (.getBytes ^String source "UTF-8")))
              (apply transfer source sink more)))))
+
+(defn- remaining-bytes ^bytes [^ByteBuffer buffer]
+  (let [bytes (byte-array (.remaining buffer))]
+    (.get (.duplicate buffer) bytes)
+    bytes))
+
+(defn- lines
+  "Unlike line-seq, this reads even the first line only on demand, and ends if the stream fails."
+  [^BufferedReader reader]
+  (lazy-seq
+    (when-let [line (try (.readLine reader) (catch IOException _ nil))]
+      (cons line (lines reader)))))
+
+(defn- convert-directly!
+  "Replaces the calls of a function of byte-streams that have a source of this type, followed by these arguments."
+  [function type arguments convert]
+  (wrap! 'byte-streams function
+         (fn [usual]
+           (fn [source & more]
+             (if (and (instance? type source) (= arguments (vec more)))
+               (convert source)
+               (apply usual source more))))))
+
+; A test needs only three more conversions, so it never loads that library, which glomers.loading defers.
+(when known-release?
+  (convert-directly! 'convert ByteBuffer [String] #(String. (remaining-bytes %) "UTF-8"))
+  (convert-directly! 'to-input-stream ByteBuffer [] #(ByteArrayInputStream. (remaining-bytes %)))
+  (convert-directly! 'to-line-seq InputStream [] #(lines (BufferedReader. (InputStreamReader. ^InputStream % "UTF-8")))))
 
 ; After a test of kafka, Maelstrom plots how far clients lag behind, for each key, and for each pair of a client and a key. It also plots
 ; how many messages of each key nobody had read yet. These 3,000 plots take longer than the test.
