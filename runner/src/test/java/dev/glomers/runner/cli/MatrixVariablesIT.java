@@ -155,6 +155,7 @@ final class MatrixVariablesIT {
         "'matrix: {env.DB_PASSWORD: [x7k2m9q4z, none]}', 2",
         "'matrix: {env.DB: [\"pg://me:x7k2m9q4z@db\"]}', 2",
         "'matrix: {args.api-key: [x7k2m9q4z]}', 2",
+        "'tune: {env.TOKEN: [x7k2m9q4z, none]}', 2",
         "'include: [{env.TOKEN: x7k2m9q4z}]', 2",
         "'matrix: {env.USE_TOKEN: [true, false], env.SORT_KEY: [id, name], env.PER_KEY: [1000]}', 0"
     })

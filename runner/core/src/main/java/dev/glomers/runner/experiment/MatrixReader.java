@@ -217,8 +217,8 @@ final class MatrixReader {
         }
     }
 
-    /** Results show the values of a matrix, and the ids of tests consist of them. */
-    private static void refuseCredential(String parameter, Yaml.Scalar value) {
+    /** Results show the values that vary, and the ids of tests consist of them. */
+    static void refuseCredential(String parameter, Yaml.Scalar value) {
         if (TestOption.of(parameter).isEmpty() && Secret.isCredential(parameter, value.text())) {
             value.refuse(
                     "a value that looks like a credential",
