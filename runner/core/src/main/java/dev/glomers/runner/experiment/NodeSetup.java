@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Where a node is built and runs, and with which environment variables. The directory is absolute.
@@ -114,6 +116,8 @@ public record NodeSetup(
         /** The limit of a build that no experiment describes. */
         private static final Duration DEFAULT_LIMIT = Duration.ofMinutes(10);
 
+        private static final Pattern UPWARDS = Pattern.compile("cd (\\.\\.(?:/\\.\\.)*); (?=\\S)");
+
         /** A build of the current files. */
         public static NodeBuild of(String script) {
             return new NodeBuild(Optional.empty(), script, DEFAULT_LIMIT);
@@ -126,6 +130,15 @@ public record NodeSetup(
         /** The same build, in a directory around that of the node. */
         public NodeBuild in(Path around) {
             return new NodeBuild(revision, script, limit, Optional.of(around));
+        }
+
+        /** The opposite of {@link NodeSetup#builtBy}: a script that first leaves this directory builds the one around it. */
+        NodeBuild startingIn(Path folder) {
+            Matcher up = UPWARDS.matcher(script);
+            return up.lookingAt()
+                    ? new NodeBuild(revision, script.substring(up.end()), limit)
+                            .in(folder.resolve(up.group(1)).normalize())
+                    : this;
         }
 
         /** Whether the user has written a command for it. */

@@ -15,6 +15,7 @@ import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.DirectoryName;
 import dev.glomers.runner.archive.IfReadable;
 import dev.glomers.runner.archive.ReportChoice;
+import dev.glomers.runner.programs.build.ScriptOutput;
 import dev.glomers.runner.programs.project.Projects;
 import dev.glomers.runner.support.UserError;
 import dev.glomers.runner.support.WriteCoverage;
@@ -180,7 +181,7 @@ public final class RegressionExperiment {
         }
         Optional<NodeSetup.NodeBuild> build = Optional.empty();
         if (!script.isEmpty()) {
-            process = withoutShell(process);
+            process = outsideCopy(withoutShell(process));
             build = Optional.of(new NodeSetup.NodeBuild(Optional.empty(), script, LIMIT));
         }
         if (process.directory().isEmpty()
@@ -188,8 +189,27 @@ public final class RegressionExperiment {
             return new NodeSpec.Command(process.program(), process.arguments());
         }
         Path directory = process.directory().orElse(process.program().resolveSibling(""));
-        NodeSetup setup = new NodeSetup(name, directory, process.environment(), build);
+        NodeSetup setup =
+                new NodeSetup(name, directory, process.environment(), build.map(its -> its.startingIn(directory)));
         return new NodeSpec.Command(process.program(), process.arguments(), Optional.of(setup));
+    }
+
+    /** The node in its own directory. A copy that a build has left would never get the user's later changes. */
+    private static Launch.AsProcess outsideCopy(Launch.AsProcess node) {
+        return new Launch.AsProcess(
+                outsideCopy(node.program()),
+                node.arguments().stream().map(ScriptOutput::withoutCopies).toList(),
+                node.directory().map(RegressionExperiment::outsideCopy),
+                node.environment(),
+                outsideCopy(node.namedIn()),
+                node.user(),
+                node.container(),
+                node.supervision(),
+                node.inherited());
+    }
+
+    private static Path outsideCopy(Path path) {
+        return Path.of(ScriptOutput.withoutCopies(path.toString()));
     }
 
     /** Replaces the shell in which an earlier release has wrapped a node by the node itself. */

@@ -12,6 +12,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Keeps apart what the users' own build scripts make. Unlike a project's tool, a script writes wherever it likes. */
@@ -56,6 +57,11 @@ public final class ScriptOutput {
             }
         }
         return copy;
+    }
+
+    /** The text with the original of each path that leads into a copy which {@link #keep} has made. */
+    public static String withoutCopies(String text) {
+        return text.replaceAll("/" + Pattern.quote(Project.PROGRAMS) + "/[^/]+/copy/[^/]+", "");
     }
 
     private static void copyContent(Path from, Path to, Predicate<Path> isLeftOut) throws IOException {
