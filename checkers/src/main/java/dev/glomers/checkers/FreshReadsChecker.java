@@ -67,7 +67,7 @@ public record FreshReadsChecker(Duration limit) implements Checker {
             if (!Objects.equals(Edn.canonical(read.value()), Edn.canonical(first.value()))) {
                 String explanation =
                         "Process %s, and process %s. No write explains either, and only one can be the initial value."
-                        .formatted(describe(first), describe(read));
+                                .formatted(describe(first), describe(read));
                 errors.addWithTwoOps(SetChecker.UNEXPECTED_VALUE, explanation, read, first);
             }
         }

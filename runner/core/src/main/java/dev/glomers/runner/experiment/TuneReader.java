@@ -67,10 +67,11 @@ record TuneReader(Map<Tunable, Yaml.Position> tunables, SortedMap<String, Set<St
     private static Optional<Tunable> tunable(String name, Yaml value) {
         if (value instanceof Yaml.Sequence sequence) {
             Set<String> values = new LinkedHashSet<>();
-            sequence.items().forEach(item -> item.asValue("single values").ifPresent(each -> {
-                MatrixReader.refuseCredential(name, each);
-                values.add(each.text());
-            }));
+            sequence.items()
+                    .forEach(item -> item.asValue("single values").ifPresent(each -> {
+                        MatrixReader.refuseCredential(name, each);
+                        values.add(each.text());
+                    }));
             if (values.size() < 2) {
                 return value.refuse("at least two different values", "add some, or write the value below args in node");
             }

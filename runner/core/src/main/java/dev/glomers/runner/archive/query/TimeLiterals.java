@@ -48,7 +48,8 @@ final class TimeLiterals {
         for (int i = query.tokens.size() - 1; i >= 0; i--) {
             MatchResult token = query.tokens.get(i);
             String time = token.group().replace("'", "");
-            boolean isTime = token.group().startsWith("'") && TimeWithUnit.parse(time).isPresent();
+            boolean isTime =
+                    token.group().startsWith("'") && TimeWithUnit.parse(time).isPresent();
             Optional<String> other = isTime ? query.comparedWith(i) : Optional.empty();
             if (other.isEmpty()) {
                 continue;

@@ -158,9 +158,8 @@ final class MetricsReader {
         boolean isUnnamedSet = scene.name().isEmpty() && metrics.containsKey(Metric.STALE_COUNT);
         if (isUnnamedSet || SETS_OF_MAELSTROM.contains(scene.name())) {
             // The results of these workloads always say 0, as Maelstrom's do.
-            metrics.computeIfPresent(
-                    Metric.DUPLICATED_COUNT,
-                    (metric, stated) -> (double) RepeatedElements.of(history).times().size());
+            metrics.computeIfPresent(Metric.DUPLICATED_COUNT, (metric, stated) ->
+                    (double) RepeatedElements.of(history).times().size());
         }
         double[] latencies = history.clientOps()
                 .filter(op -> op.type() == OpType.OK)

@@ -91,7 +91,8 @@ final class SecondOpinionTest {
     @Test
     void itDoesNotShiftTheBlameToANodeThatTheKernelHasKilled() throws IOException {
         history("x");
-        CellResult killed = new StoreReader(Optional.of(folder), folder.resolve("console.txt")).outOfMemory("it ran out");
+        CellResult killed =
+                new StoreReader(Optional.of(folder), folder.resolve("console.txt")).outOfMemory("it ran out");
 
         CellResult judged = SecondOpinion.beside(killed, Optional.of(folder));
 

@@ -72,7 +72,8 @@ final class StoreReaderTest {
                 folder.resolve("results.edn"),
                 "{:valid? true, :workload {:valid? true, :stale-count 0, :duplicated-count 0}}");
         Path console = folder.resolve("console.txt");
-        assertFalse(new StoreReader(Optional.of(folder), console).read(0).metrics().containsKey("duplicated-count"));
+        assertFalse(
+                new StoreReader(Optional.of(folder), console).read(0).metrics().containsKey("duplicated-count"));
 
         Files.writeString(folder.resolve("history.edn"), """
                 {:index 0, :time 0, :type :invoke, :process 0, :f :broadcast, :value 1}
@@ -80,7 +81,9 @@ final class StoreReaderTest {
                 {:index 2, :time 2, :type :invoke, :process 0, :f :read, :value nil}
                 {:index 3, :time 3, :type :ok, :process 0, :f :read, :value [1 1 1]}
                 """);
-        assertEquals(1.0, new StoreReader(Optional.of(folder), console).read(0).metrics().get("duplicated-count"));
+        assertEquals(
+                1.0,
+                new StoreReader(Optional.of(folder), console).read(0).metrics().get("duplicated-count"));
     }
 
     @Test
