@@ -92,8 +92,10 @@ final class CellGroupTest {
                 .ended(CellStatus.INVALID, 1, "a stale read")
                 .record();
         assertEquals(Outcome.FAILED, cell.outcome(), "nothing is expected, so it should be valid");
-        CellRecord missed =
-                SampleCells.cell("a").expectBelow(Metric.MSGS_PER_OP, 1, "< 1").record();
+        CellRecord missed = SampleCells.cell("a")
+                .with(Metric.MSGS_PER_OP, 3)
+                .expectBelow(Metric.MSGS_PER_OP, 1, "< 1")
+                .record();
         assertEquals(Outcome.FAILED, missed.outcome(), "valid, but beyond a limit");
     }
 

@@ -90,7 +90,7 @@ final class MaelstromCommandTest {
     void onlyAClassWithThePreviewsOfMaelstromsJavaRunsOnThat(int release, boolean usesPreview, String java)
             throws IOException {
         Path classes = Files.createDirectories(folder.resolve("app/classes"));
-        byte[] bytes = IOUtils.resourceToByteArray("/dev/glomers/runner/engine/MaelstromCommandTest.class");
+        byte[] bytes = IOUtils.resourceToByteArray("/dev/glomers/stdio/Main.class");
         ByteBuffer.wrap(bytes).putShort(4, (short) (usesPreview ? -1 : 0)).putShort(6, (short) (44 + release));
         Files.write(classes.resolve("N.class"), bytes);
         PreparedTest test = test("{command: [java, --enable-preview, -cp, classes, N]}");
