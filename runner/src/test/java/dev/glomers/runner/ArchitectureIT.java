@@ -210,7 +210,6 @@ final class ArchitectureIT {
             // Scenarios, recorded flags, and stores without a plan.
             "SavedTests",
             "ScenarioFormat",
-            "TestFlags",
             "RecordedTest",
             "HarnessLog",
             // The names of failures and their causes.

@@ -4,6 +4,7 @@ import dev.glomers.checkers.Observation;
 import dev.glomers.checkers.text.Plural;
 import dev.glomers.runner.archive.HuntRecord.TestRow;
 import dev.glomers.runner.archive.compat.FormerObservations;
+import dev.glomers.runner.archive.compat.HuntRows;
 import dev.glomers.runner.support.statistics.PassRate;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -322,5 +323,10 @@ public record HuntRecord(
         public boolean hasFailed() {
             return !failure.isEmpty();
         }
+    }
+
+    /** The key under which known-failures.yaml accepts the names of this hunt's finds. */
+    public String keyOfKnownFailure() {
+        return HuntRows.keyOfKnownFailure(spentCpuMs);
     }
 }

@@ -7,7 +7,6 @@ import dev.glomers.runner.archive.DirectoryName;
 import dev.glomers.runner.archive.HuntFailure;
 import dev.glomers.runner.archive.HuntRecord;
 import dev.glomers.runner.archive.IfReadable;
-import dev.glomers.runner.archive.compat.HuntRows;
 import dev.glomers.runner.report.CellFiles;
 import dev.glomers.runner.report.command.FailureHints;
 import dev.glomers.runner.report.command.RerunCommands;
@@ -131,7 +130,7 @@ public record ReportedFailure(HuntRecord hunt, HuntFailure find) {
     /** The entries for known-failures.yaml. */
     public String entry() {
         LocalDate since = hunt.manifest().run().start().atZone(ZoneOffset.UTC).toLocalDate();
-        String key = HuntRows.keyOfKnownFailure(hunt.spentCpuMs());
+        String key = hunt.keyOfKnownFailure();
         return find.names().stream()
                 .map(signature -> "- cell: %s%n  %s: %s%n  why: the reason, or a link to it%n  since: %s%n"
                         .formatted(yaml(find.cell()), key, yaml(signature), since))
