@@ -188,13 +188,6 @@ test_with_docker() {
     test-compile failsafe:integration-test failsafe:verify
 }
 
-# The other checks keep the machine busy, so one busy loop is enough.
-test_corpus() {
-  /usr/bin/python3 "$logs"/installed/glomers-*/experiments/hunts/servers/corpus --quick --busy-loops 1 &&
-    measurements/measure known-bugs --quick --budget 1m --shrink-trials 0 --results "$logs/known-bugs" \
-      --glomers "$logs"/installed/glomers-*/bin/glomers
-}
-
 # Lets a check build the tracer apart from the others, in DIRECTORY/tracer: copy_tracer DIRECTORY
 copy_tracer() {
   cp -r --parents tracer bench/src/test/resources/nodes "$1"

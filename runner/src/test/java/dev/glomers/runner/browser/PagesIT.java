@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
@@ -52,6 +53,8 @@ final class PagesIT {
         }
     }
 
+    @Tag("long")
+    @Tag("release")
     @Test
     void inFirefox(@TempDir Path home) throws IOException {
         assumeTrue(Firefox.PROGRAM.isPresent(), "Firefox is missing; on Debian: apt-get install firefox-esr");

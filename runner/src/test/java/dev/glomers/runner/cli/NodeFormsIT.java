@@ -115,6 +115,8 @@ final class NodeFormsIT {
         assertHas("Node.java:[1,", glomers(ExitCode.BAD_INPUT, "test suite.yaml --node app"));
     }
 
+    @Tag("long")
+    @Tag("release")
     @Test
     void storedAndKeptFailuresRunWithTheCorrectedSources() throws Exception {
         samples.projectWithFakeWrapper();
@@ -199,6 +201,8 @@ final class NodeFormsIT {
         assertHas("The program kafka is broken", said);
     }
 
+    @Tag("long")
+    @Tag("release")
     @Test
     void submissionsAreBuiltOnlyWhenTheTeacherAsks() throws Exception {
         new JavaSamples(folder.resolve("students/ann")).projectWithFakeWrapper();
@@ -214,6 +218,8 @@ final class NodeFormsIT {
         assertHas("ann: valid", passes("run class.yaml"));
     }
 
+    @Tag("long")
+    @Tag("release")
     @Test
     void revisionsAreBuiltOutsideOfTheWorkingTree() throws Exception {
         needs(Need.GIT);

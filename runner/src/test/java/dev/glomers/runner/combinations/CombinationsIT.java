@@ -45,6 +45,8 @@ final class CombinationsIT {
         check(combination);
     }
 
+    @Tag("long")
+    @Tag("release")
     @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
     @MethodSource("others")
     void eachPairOfFeaturesGivesTheNodeTheVerdictThatItDeserves(Combination combination) throws Exception {

@@ -7,6 +7,7 @@ import dev.glomers.runner.combinations.SecretTrial;
 import dev.glomers.runner.combinations.Trial;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,12 +20,24 @@ final class DockerCombinationsIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory = Path.of("");
 
-    static List<Combination> combinations() {
-        return Pairs.on(Engine.MAELSTROM);
+    /** The plain combinations come first. */
+    static List<Combination> first() {
+        return Pairs.on(Engine.MAELSTROM).stream().limit(1).toList();
+    }
+
+    static List<Combination> others() {
+        return Pairs.on(Engine.MAELSTROM).stream().skip(1).toList();
     }
 
     @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
-    @MethodSource("combinations")
+    @MethodSource("first")
+    void aNodeGetsTheSameVerdictOnMaelstromAsOnTheSimulator(Combination combination) throws Exception {
+        Trial.check(combination, MaelstromImage.underTest(), directory);
+    }
+
+    @Tag("release")
+    @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
+    @MethodSource("others")
     void eachFeatureWorksOnMaelstromAsOnTheSimulator(Combination combination) throws Exception {
         Trial.check(combination, MaelstromImage.underTest(), directory);
     }
