@@ -30,6 +30,8 @@ for machine in sealed unsealed; do
   expect 'but can be pinned to another' 'pinned pinned' "$($machine -p 1 -X 5 "$build/surroundings" pinning)"
   expect 'and find no limit on their CPU time' 0 \
     "$($machine -X 5 sh -c 'cat /sys/fs/cgroup/cpu.* /sys/fs/cgroup/cpu/cpu.* 2>/dev/null | wc -c')"
+  expect 'the environment and the arguments of its tracer are hidden' virtual-time \
+    "$($machine sh -c 'cat /proc/$PPID/environ /proc/$PPID/cmdline 2>/dev/null')"
 done
 expect 'the five processors of a process' 'Cpus_allowed: 1f Cpus_allowed_list: 0-4' \
   "$(sealed -X 5 grep Cpus_allowed /proc/self/status)"

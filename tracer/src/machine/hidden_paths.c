@@ -19,7 +19,8 @@ static const char in_process[] =
 static const char in_net[] =
     "dev dev_mcast fib_trie if_inet6 igmp igmp6 ipv6_route netstat route snmp sockstat sockstat6 tcp tcp6 udp udp6 unix";
 
-// The tracer appears as the parent of the first process, but its files and its memory are not the node's.
+// The tracer appears as the parent of the first process, but its files and its memory are not the program's. Its
+// environment depends on who has started it, and a JVM that reads a longer one collects its garbage at other moments.
 static const char in_tracer[] = "cgroup cmdline comm stat statm status";
 
 // Returns whether the first component of `path` is one of the words.
@@ -67,7 +68,8 @@ static bool is_shown_in_sys(const char *path) {
 }
 
 bool is_hidden_path(const char *path) {
-    if (!shared->sealed.is_enabled) return shared->processors && is_processor_limit_path(path);
+    bool is_of_tracer = starts_with(path, "/proc/") && atoi(path + strlen("/proc/")) == getpid();
+    if (!shared->sealed.is_enabled && !is_of_tracer) return shared->processors && is_processor_limit_path(path);
     if (starts_with(path, "/proc/")) return !is_shown_in_proc(path);
     return starts_with(path, "/sys/") && !is_shown_in_sys(path);
 }

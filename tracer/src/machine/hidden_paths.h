@@ -1,5 +1,6 @@
 // Decides which files in /proc and /sys a sealed machine has. Most of them describe the host's hardware or measure its
-// load, so a file appears to be missing unless it is known to be simulated or constant.
+// load, so a file appears to be missing unless it is known to be simulated or constant. The tracer's own files are
+// hidden on every machine.
 #pragma once
 
 #include <stdbool.h>

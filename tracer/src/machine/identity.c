@@ -197,12 +197,6 @@ bool has_substitute(const char *name) { return find_substitute(name); }
 
 const char *sealed_substitute(const char *path) {
     if (*path != '/') return NULL;
-    if (!host_name) {
-        const struct substitute *found = shared->processors ? find_substitute(path) : NULL;
-        return found && found->counts_processors ? create_substitute(found) : NULL;
-    }
-    const char *setting = kernel_setting(path);
-    if (setting) return create_substitute(&(struct substitute){.text = setting});
     pid_t pid = starts_with(path, "/proc/") ? atoi(path + strlen("/proc/")) : 0;
     // A path through the links of a process leads to files that only happen to have such a name.
     bool is_of_process =
@@ -211,6 +205,12 @@ const char *sealed_substitute(const char *path) {
     // The tracer's arguments have the names of temporary directories.
     if (pid == getpid() && !strcmp(name, "cmdline"))
         return create_substitute(&(struct substitute){.text = "virtual-time"});
+    if (!host_name) {
+        const struct substitute *found = shared->processors ? find_substitute(path) : NULL;
+        return found && found->counts_processors ? create_substitute(found) : NULL;
+    }
+    const char *setting = kernel_setting(path);
+    if (setting) return create_substitute(&(struct substitute){.text = setting});
     const struct substitute *substitute = pid == UNUSED_PID ? NULL : find_substitute(name);
     return substitute ? create_substitute(substitute) : NULL;
 }

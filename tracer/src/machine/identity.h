@@ -20,8 +20,8 @@ extern uint64_t earlier_boots;
 void write_hosts(FILE *to);
 
 // Returns the path that a program must open in place of `path`, or null if the file needs no substitute. On a machine
-// that is not sealed, only the files that count processors do. A path in /proc must contain real ids. The result is
-// valid until the next call.
+// that is not sealed, only the tracer's command line and the files that count processors do. A path in /proc must
+// contain real ids. The result is valid until the next call.
 const char *sealed_substitute(const char *path);
 
 // Returns whether there is a substitute for this absolute path, or for this name in the directory of a process.
