@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @NeedsDocker
 @Timeout(1800)
+@Tag("release")
 final class ComposeTutorialIT {
     private static final Path SHOP = Command.project().resolve("experiments/hunts/systems/shop");
     private static final String TUTORIAL = "docs/application.md";
@@ -58,7 +59,6 @@ final class ComposeTutorialIT {
     }
 
     @Test
-    @Tag("release")
     void theShopBreaksItsPromisesUntilItsBugsAreFixed(@TempDir Path directory) throws Exception {
         assertExcerpt(block("mocks:"), Files.readString(SHOP.resolve("shop.yaml")));
 

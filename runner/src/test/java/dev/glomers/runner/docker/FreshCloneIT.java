@@ -20,12 +20,14 @@ import java.util.List;
 import org.apache.commons.io.file.PathUtils;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Another user runs the {@code docker run} line of a test in a fresh clone of its project, and gets the same history. */
 @NeedsDocker
+@Tag("release")
 final class FreshCloneIT {
     private static final String COLLEAGUE = "1234";
     private static final Path RESOURCES = Command.project().resolve("runner/src/test/resources");

@@ -123,6 +123,7 @@ final class ImageBuildIT {
     }
 
     @Test
+    @Tag("release")
     void theBuildSaysThatThePatchDoesNotFit() throws Exception {
         Path tarball = folder.resolve("maelstrom.tar.bz2");
         // The stand-in has no Clojure, so it brings the result of docker/check-patch with it.
