@@ -5,7 +5,7 @@ import java.util.Locale;
 /**
  * One thing that an experiment promises to test. Only an {@link Observation} can show that it holds.
  *
- * @param subject the name of a fault, a request or a pair; empty if the kind has only one obligation
+ * @param subject the name of a fault, a request, a metric or a pair; empty if the kind has only one obligation
  */
 public record Obligation(Kind kind, String subject) {
     public static final Obligation VERDICT = new Obligation(Kind.VERDICT, "");
@@ -20,6 +20,8 @@ public record Obligation(Kind kind, String subject) {
         REQUEST,
         /** The final reads have succeeded after all faults had ended. */
         FINAL_READ,
+        /** A test has measured a metric that has a limit. It is listed from the first test to which the limit applies. */
+        METRIC,
         /** A write has overlapped with itself, and has ended as a serial order does. */
         SELF_RACE,
         /** An acknowledged write has survived a restart. */
@@ -53,6 +55,7 @@ public record Obligation(Kind kind, String subject) {
             case FAULT -> "the fault " + subject;
             case REQUEST -> "the request " + subject;
             case FINAL_READ -> "the final read";
+            case METRIC -> "the metric " + subject;
             case SELF_RACE -> subject + " against itself";
             case RESTART -> subject + " across a restart";
             case RETRY -> "a retry of " + subject + " after a restart";

@@ -153,6 +153,21 @@ final class HuntChecklistIT {
         assertItem(Status.NOT_TESTED, hunt, Kind.FAULT, "kill");
     }
 
+    /** Only every second test keeps the limits, so the others must not pass for them. */
+    @ParameterizedTest
+    @CsvSource({"op-latency.max, 0, PASSED", "stable-latency.max, 4, NOT_TESTED"})
+    void aLimitPassesOnlyIfATestHasMeasuredItsMetric(String metric, int exitCode, Status expected) throws IOException {
+        Files.writeString(folder.resolve("x.yaml"), """
+                question: Is it fast?
+                workload: g-counter
+                node: {program: g-counter}
+                options: {node-count: 1, rate: 10, time-limit: 3}
+                expectations: {%s: < 1 s}
+                """.formatted(metric));
+
+        assertItem(expected, hunt(exitCode, "--seeds 4"), Kind.METRIC, metric);
+    }
+
     private void cluster(String options) throws IOException {
         Files.writeString(
                 folder.resolve("glomers.py"),

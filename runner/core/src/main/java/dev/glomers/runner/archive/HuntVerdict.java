@@ -210,6 +210,8 @@ public final class HuntVerdict {
             return switch (seen.obligation().kind()) {
                 case REQUEST, SELF_RACE, RESTART, PAIR ->
                     withAdvice.apply("correct the request or the system, or leave the request out with weight: 0");
+                case METRIC ->
+                    withAdvice.apply("change the experiment so that it has this metric, or remove the limit");
                 case VERDICT -> withAdvice.apply("see what a test lacks with glomers run");
                 case FAULT, FINAL_READ, RETRY -> needingMoreTests(item, seen.reason());
                 case OPERATION, FIELD -> withAdvice.apply("");

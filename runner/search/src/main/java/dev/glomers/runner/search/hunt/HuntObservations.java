@@ -15,6 +15,7 @@ import dev.glomers.checkers.text.Secrets;
 import dev.glomers.checkers.text.Sentences;
 import dev.glomers.runner.archive.CellStatus;
 import dev.glomers.runner.archive.Grade;
+import dev.glomers.runner.archive.results.CellResult;
 import dev.glomers.runner.experiment.Cell;
 import dev.glomers.runner.experiment.Expectation;
 import dev.glomers.runner.run.Grading;
@@ -88,6 +89,7 @@ final class HuntObservations {
                     .forEach(all::add);
         }
         all.addAll(ofMissedFaults(test));
+        all.addAll(ofLimitedMetrics(test));
         for (Signature failure : test.signatures()) {
             // Nobody examines which faults a known failure needs.
             List<String> needed = isKnown.test(failure) && !hasPassed
@@ -147,6 +149,27 @@ final class HuntObservations {
                 .map(missed -> notTested(
                         fault(missed.name()), missed.why().cause(), missed.why().fix()))
                 .toList();
+    }
+
+    /** A limit that no test could judge must not pass. One that a test has missed counts only if that has failed the test. */
+    private static List<Observation> ofLimitedMetrics(HuntTestResult test) {
+        CellResult result = test.grading().result();
+        List<Observation> all = new ArrayList<>();
+        for (Expectation expectation : test.planned().expected().expectations()) {
+            if (expectation instanceof Expectation.Figure limit) {
+                Obligation metric = new Obligation(Obligation.Kind.METRIC, limit.metric());
+                if (!result.metrics().containsKey(limit.metric())) {
+                    all.add(Observation.notTested(metric, result.status().whyIsMissing(limit.of()), ""));
+                } else if (test.failed().isPresent()
+                        || limit.check(result.status(), result.metrics()).met()) {
+                    all.add(Observation.passed(metric));
+                } else {
+                    all.add(Observation.notTested(
+                            metric, "only inconclusive tests have missed its limit", "see them with glomers run"));
+                }
+            }
+        }
+        return all;
     }
 
     private static Observation whyWithoutEvidence(Grading grading) {
