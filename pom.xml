@@ -673,6 +673,10 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>${maven-surefire.version}</version>
         <configuration>
+          <!-- The default also matches integration tests whose names begin with Test. -->
+          <includes>
+            <include>**/*Test.java</include>
+          </includes>
           <trimStackTrace>false</trimStackTrace>
           <properties>
             <configurationParameters>${junit.settings}</configurationParameters>
