@@ -186,9 +186,12 @@ record RankingSentences(Comparison comparison, String scope, List<Standing> stan
                 effects.stream().collect(partitioningBy(it -> it.shape() == Effect.Shape.GENERAL));
         List<Effect> close = areBeaten.getOrDefault(false, List.of());
         Gap lead = areBeaten.getOrDefault(true, List.of()).get(0).overall();
-        List<String> leaders = Stream.concat(
-                        Stream.of(leader), close.stream().map(it -> it.overall().to()))
-                .map(value -> name(value) + " (" + amount(comparison.mean(value, comparison.settings())) + ")")
+        List<Integer> unbeaten = close.stream().map(it -> it.overall().to()).toList();
+        if (!close.equals(effects.subList(0, close.size()))) {
+            return aheadOfOne(lead, unbeaten);
+        }
+        List<String> leaders = Stream.concat(Stream.of(leader), unbeaten.stream())
+                .map(this::nameWithMean)
                 .toList();
         boolean areSame = close.stream().allMatch(it -> it.shape() == Effect.Shape.NONE);
         String sentence = "%s%s %s the %s, against %s for %s%s."
@@ -202,6 +205,15 @@ record RankingSentences(Comparison comparison, String scope, List<Standing> stan
                         lead.scope());
         Statement statement = Statement.of(sentence, List.of(lead));
         return areSame ? statement : statement.adding("Their order is not clear.");
+    }
+
+    /** An unbeaten rival has a worse mean than a beaten one, so the unbeaten ones cannot be called the best. */
+    private Statement aheadOfOne(Gap lead, List<Integer> unbeaten) {
+        String sentence = "%s%s has %s than %s%s (%s)."
+                .formatted(scope, name(lead.from()), comparative(), name(lead.to()), lead.scope(), lead.against());
+        String rivals =
+                Enumeration.some(unbeaten.stream().map(this::nameWithMean).toList(), MAX_NAMED);
+        return Statement.of(sentence, List.of(lead)).adding("A general lead over " + rivals + " is not clear.");
     }
 
     private Statement nobody() {
@@ -242,6 +254,10 @@ record RankingSentences(Comparison comparison, String scope, List<Standing> stan
 
     private String amount(double mean) {
         return Amounts.of(comparison.metric(), mean);
+    }
+
+    private String nameWithMean(int value) {
+        return name(value) + " (" + amount(comparison.mean(value, comparison.settings())) + ")";
     }
 
     private String name(int value) {

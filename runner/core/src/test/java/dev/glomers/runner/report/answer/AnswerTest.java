@@ -399,6 +399,17 @@ final class AnswerTest {
     }
 
     @Test
+    void aNoisyDesignIsNotCalledBetterThanOneWithALowerMean() {
+        addSteady("tree", "nemesis=kill", 5);
+        addSteady("star", "nemesis=kill", 10);
+        add("flood", "nemesis=kill", 2, 4, 54);
+
+        assertSentences(
+                "tree has fewer messages per operation than star (5 against 10).",
+                "A general lead over flood (20) is not clear.");
+    }
+
+    @Test
     void aDesignThatFailedOneRepeatNeverWins() {
         addSteady("lossy", "node-count=5", 1);
         cells.get(0).ended(CellStatus.INVALID, 1, "Lost 1 element.");
