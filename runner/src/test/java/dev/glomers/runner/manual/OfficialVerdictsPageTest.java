@@ -68,8 +68,8 @@ final class OfficialVerdictsPageTest {
 
     @Test
     void theReadmeCountsBothDirectionsOfError() throws IOException {
-        List<String> header = List.of(
-                "programs", "engine", "fail there, but pass here", "pass there, but fail here", "undecided here");
+        List<String> header =
+                List.of("programs", "engine", "only plain fails", "only Glomers fails", "Glomers undecided");
         List<List<String>> rows = Stream.concat(summary("small nodes", nodes), summary("solutions", solutions))
                 .toList();
         String sentence =
