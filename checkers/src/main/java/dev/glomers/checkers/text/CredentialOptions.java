@@ -40,11 +40,11 @@ public final class CredentialOptions {
     public static boolean isOne(String name, String value) {
         // Options such as max-writes-per-key have numbers.
         boolean isCount = name.endsWith("-key") && value.matches("\\d{1,9}");
-        return Secret.isCredential(name)
-                && !value.isEmpty()
-                && !isCount
-                && !NO_CREDENTIAL.matcher(value).matches()
-                && !isAbsolutePath(value);
+        return Secret.isCredential(name) && !isCount && canBeOne(value);
+    }
+
+    static boolean canBeOne(String value) {
+        return !value.isEmpty() && !NO_CREDENTIAL.matcher(value).matches() && !isAbsolutePath(value);
     }
 
     /** One key in 64 begins with a slash in Base64, so a text is a path only if its first directory exists. */

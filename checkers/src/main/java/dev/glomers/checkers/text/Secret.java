@@ -118,6 +118,15 @@ public record Secret(String name, String value, Kind kind, Optional<Path> source
         return text.length() >= (isNumber ? MIN_LENGTH : isWord ? MIN_CREDENTIAL_WORD : MIN_CREDENTIAL);
     }
 
+    /** Whether this is a credential that a text may also contain by chance, such as {@code admin} or {@code 4821}. */
+    boolean isShortCredential() {
+        String text = value.strip();
+        return (kind == Kind.CREDENTIAL || kind == Kind.FILE)
+                && !isDistinctive()
+                && !WELL_KNOWN.matcher(text).matches()
+                && CredentialOptions.canBeOne(text);
+    }
+
     /** Whether the name or the value shows that this is confidential, or has a part that is. */
     public boolean looksConfidential() {
         return kind == Kind.CREDENTIAL || withParts().stream().anyMatch(Secret::isDistinctive);

@@ -41,6 +41,8 @@ public final class Secrets {
                 KNOWN.add(part);
                 if (isNew && isMasked(part)) {
                     all.addAll(Spelling.of(part));
+                } else if (isNew && part.isShortCredential() && !isExempt(part.value())) {
+                    all.add(Spelling.labeled(part));
                 }
             }
         }
@@ -63,8 +65,9 @@ public final class Secrets {
     /** Keeps the names of services and the axes of a matrix readable, even if a variable or a password has the same value. */
     public static synchronized void exempt(Collection<String> names) {
         if (NAMES.addAll(names)) {
-            spellings =
-                    spellings.stream().filter(each -> isMasked(each.secret())).toList();
+            spellings = spellings.stream()
+                    .filter(each -> !isExempt(each.secret().value()))
+                    .toList();
         }
     }
 

@@ -21,8 +21,9 @@ import java.util.stream.Stream;
  * or digit may also be escaped as in JSON, EDN, YAML, HTML, CSV, a URL or a shell.
  *
  * @param anchor letters and digits, usually from the beginning, which every quote contains unchanged
+ * @param needsLabel whether the characters are so common that only their position shows them to be the secret
  */
-record Spelling(Secret secret, String characters, String anchor) {
+record Spelling(Secret secret, String characters, String anchor, boolean needsLabel) {
     /** A quote that has been cut off is recognized if it has this many characters. */
     private static final int MIN_BEGINNING = 12;
 
@@ -53,13 +54,19 @@ record Spelling(Secret secret, String characters, String anchor) {
             }
         }
         return forms.stream()
-                .map(form -> new Spelling(secret, form, anchorOf(form)))
+                .map(form -> new Spelling(secret, form, anchorOf(form), false))
                 .toList();
+    }
+
+    /** For a short credential, which counts only as in {@code password=admin} or {@code redis://app:admin@db}. */
+    static Spelling labeled(Secret secret) {
+        String value = secret.value().strip();
+        return new Spelling(secret, value, anchorOf(value), true);
     }
 
     /** Tokens of one service often begin alike, so their anchors are taken from their whole text. */
     Spelling withLongestAnchor() {
-        return new Spelling(secret, characters, longestPlainPart(characters));
+        return new Spelling(secret, characters, longestPlainPart(characters), needsLabel);
     }
 
     /** A program decodes the password of a URL before it uses it. */
@@ -73,7 +80,8 @@ record Spelling(Secret secret, String characters, String anchor) {
 
     /** Whether our own text may contain these characters by chance. */
     boolean isPhrase() {
-        return secret.isPhrase() && characters.equals(secret.value().strip());
+        return needsLabel
+                || secret.isPhrase() && characters.equals(secret.value().strip());
     }
 
     /** The digits of Base64 that depend only on these bytes, if that many other bytes come before them. */
@@ -113,7 +121,9 @@ record Spelling(Secret secret, String characters, String anchor) {
             }
             ends = next;
         }
-        return isWithinNumber(text, start, ends.last()) ? start : ends.last();
+        int end = ends.last();
+        boolean isQuote = needsLabel ? CredentialLabel.marks(text, start, end) : !isWithinNumber(text, start, end);
+        return isQuote ? end : start;
     }
 
     /** Adds the end of each way in which the text has the secret's character with this index at a position. */

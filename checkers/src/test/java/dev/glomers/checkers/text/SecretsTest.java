@@ -74,6 +74,24 @@ final class SecretsTest {
     }
 
     @Test
+    void aShortCredentialIsMaskedWhereItsPositionShowsIt() {
+        add("DB_PASSWORD", "tiger");
+        add("PIN", "4821");
+        for (String line : List.of(
+                "DB_PASSWORD=tiger",
+                "{'user': 'scott', 'password': 'tiger'}",
+                "{\\\"pwd\\\":\\\"tiger\\\"}",
+                "mysql --password tiger",
+                "the password is tiger.",
+                "cannot reach redis://:tiger@db:6379")) {
+            assertEquals(line.replace("tiger", "[secret:DB_PASSWORD]"), Secrets.maskOutput(line));
+        }
+        assertEquals("n1 said \"wrong pin: [secret:PIN]\"", Secrets.mask("n1 said \"wrong pin: 4821\""));
+        String ordinary = "tiger has sent 4821 to http://tiger:4821/ with the token tigers";
+        assertEquals(ordinary, Secrets.maskOutput(ordinary));
+    }
+
+    @Test
     void ordinarySettingsLeaveLogsReadable() {
         List<String> settings = List.of(
                 "1",
