@@ -55,9 +55,10 @@ final class MysqlSession implements SqlSession {
     /** The warning "Some non-transactional changed tables couldn't be rolled back". */
     private static final int INCOMPLETE_ROLLBACK = 1196;
 
+    /** A view counts as such a table, since the user may not be allowed to see the tables behind it. */
     private static final String TABLES_WITHOUT_ROLLBACK = "SELECT TABLE_NAME AS name FROM information_schema.TABLES"
             + " WHERE TABLE_SCHEMA NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema')"
-            + " AND ENGINE IN ('MyISAM', 'MRG_MyISAM', 'Aria', 'MEMORY', 'CSV', 'ARCHIVE')";
+            + " AND (ENGINE IN ('MyISAM', 'MRG_MyISAM', 'Aria', 'MEMORY', 'CSV', 'ARCHIVE') OR TABLE_TYPE = 'VIEW')";
 
     private static final String QUERY = "\3";
 

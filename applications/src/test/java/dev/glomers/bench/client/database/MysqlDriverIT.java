@@ -64,6 +64,7 @@ class MysqlDriverIT {
         CREATE TABLE t (id INT PRIMARY KEY CHECK (id < 100), n INT NOT NULL DEFAULT 0)
         CREATE TABLE required (id INT, n INT NOT NULL)
         CREATE TABLE plain (id INT PRIMARY KEY) ENGINE = MyISAM
+        CREATE VIEW facade AS SELECT id FROM plain
         CREATE TABLE logged (id INT PRIMARY KEY)
         CREATE TRIGGER log BEFORE INSERT ON logged FOR EACH ROW REPLACE INTO plain VALUES (NEW.id)
         CREATE PROCEDURE halfway() BEGIN INSERT INTO t (id) VALUES (7); COMMIT; SELECT 1; INSERT INTO t (id) VALUES (1); END
@@ -167,6 +168,7 @@ class MysqlDriverIT {
         | INSERT INTO plain VALUES (1); INSERT INTO t (id) VALUES (1)                             | indeterminate
         | INSERT INTO plain VALUES (1), (1) // INSERT INTO t (id) VALUES (3), (1)                 | indeterminate failed
         | INSERT INTO plain VALUES (1), (3), (4) // UPDATE plain SET id = id + 1 ORDER BY id      | succeeded indeterminate
+        | INSERT INTO facade VALUES (1), (1)                                                      | indeterminate
         | INSERT INTO logged VALUES (1), (1)                                                      | indeterminate
         | SET autocommit = 0 // INSERT INTO t (id) VALUES (3) // INSERT INTO t (id) VALUES (3)    | succeeded succeeded failed
         | SET completion_type = 1 // SELECT 1; SELECT 2 // INSERT INTO t (id) VALUES (3)          | succeeded succeeded succeeded
