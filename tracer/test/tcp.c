@@ -2,6 +2,7 @@
 #define _GNU_SOURCE
 #include <arpa/inet.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <poll.h>
@@ -69,6 +70,18 @@ int main(int count, char **arguments) {
     } else if (!strcmp(name, "write")) {
         report("write", write(s, bytes, sizeof bytes));
         report("writev", writev(s, (struct iovec[]){{bytes, 500000}, {bytes, 500000}}, 2));
+    } else if (!strcmp(name, "more")) {
+        report("send", send(s, bytes, 10, MSG_MORE));
+        pause();
+    } else if (!strcmp(name, "more-in-message")) {
+        report("sendmsg",
+               sendmsg(s, &(struct msghdr){.msg_iov = &(struct iovec){bytes, 10}, .msg_iovlen = 1}, MSG_MORE));
+        pause();
+    } else if (!strcmp(name, "more-in-splice")) {
+        int ends[2];
+        if (pipe(ends) || write(ends[1], bytes, 10) < 0) report("pipe", -1);
+        else report("splice", splice(ends[0], NULL, s, NULL, 10, SPLICE_F_MORE));
+        pause();
     } else {
         do report("filled", fill(s));
         while (poll(&(struct pollfd){s, POLLOUT, 0}, 1, -1) > 0 && send(s, bytes, 1, 0) > 0);

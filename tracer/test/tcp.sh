@@ -22,6 +22,9 @@ expect 'a node sends one window, and more for each update' $((1048576 + 2 * 1310
 other accepted "${windows[@]}" | client write >build/tcp-sent
 expect 'blocking writes return whole' $'write: 3000000\nwritev: 1000000' "$(output <build/tcp-sent)"
 expect 'and all of their data arrives' 4000000 "$(count_bytes <build/tcp-sent)"
+for call in more more-in-message more-in-splice; do
+  expect "data with MSG_MORE does not wait for a further send ($call)" 10 "$(other accepted | client "$call" | count_bytes)"
+done
 expect 'a timeout ends a blocked write, and fails the next' $'write: short\nwritev: Connection timed out' \
   "$(other accepted timeout | client write | output | sed 's/: 1[0-9]*$/: short/')"
 expect 'a timeout ends a connect' 'connect: Connection timed out' "$(other timeout | client fill | output)"

@@ -7,6 +7,7 @@
 #include "syscalls/handlers.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <poll.h>
 
 void on_write(struct thread *t) {
@@ -14,6 +15,8 @@ void on_write(struct thread *t) {
 }
 
 void on_splice(struct thread *t) {
+    // As with MSG_MORE, the kernel would hold the data of a socket back until one of its timers expires.
+    if (syscall_arg(t, 5) & SPLICE_F_MORE) set_syscall_arg(t, 5, syscall_arg(t, 5) & ~(uint64_t) SPLICE_F_MORE);
     if (!is_on_disk(t, (int) syscall_arg(t, 2))) return on_read(t);
     if (poll_fd(t, (int) syscall_arg(t, 0), POLLIN) & POLLIN) return on_write(t);
     // This brings the thread back here when its input has arrived.

@@ -60,7 +60,7 @@ void on_bind(struct thread *t);
 // Handles sendmsg.
 void on_sendmsg(struct thread *t);
 
-// Handles connect, sendmmsg, and sendto with an address.
+// Handles connect, sendmmsg, and sendto with an address or with MSG_MORE.
 void on_connect_or_send(struct thread *t);
 
 // Handles clone with CLONE_UNTRACED, and removes that flag so that the new process is traced too.

@@ -46,6 +46,7 @@ void on_bind(struct thread *t) {
 void on_sendmsg(struct thread *t) {
     if (intercept_destination(t)) return;
     note_destination(t);
+    ignore_more_flag(t);
     if (send_with_fast_open(t)) return;
     send_with_credentials(t);
 }
@@ -58,6 +59,7 @@ void on_connect_or_send(struct thread *t) {
         return;
     }
     note_destination(t);
+    ignore_more_flag(t);
     if (!send_with_fast_open(t)) resume_thread(t);
 }
 

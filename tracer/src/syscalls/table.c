@@ -323,6 +323,7 @@ static const struct conditional_rule {
     {SYS_clone, 0, HAS_ANY_BIT, CLONE_UNTRACED, on_untraced_clone},
     {SYS_rt_sigaction, 0, EQUALS, SIGSEGV, on_set_fault_action},
     {SYS_sendto, 4, HAS_ANY_BIT, ~0u, on_connect_or_send},
+    {SYS_sendto, 3, HAS_ANY_BIT, MSG_MORE, on_connect_or_send},
     {SYS_fcntl, 1, EQUALS, F_SETOWN, on_fcntl_owner},
     {SYS_fcntl, 1, EQUALS, F_GETOWN, on_fcntl_owner},
     {SYS_fcntl, 1, EQUALS, F_SETOWN_EX, on_fcntl_owner},

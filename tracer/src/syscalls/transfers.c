@@ -243,6 +243,16 @@ bool receive_all(struct thread *t, int flags, nanos deadline) {
 
 void await_handshake(struct thread *t, nanos deadline) { wait_for_socket(t, begin_transfer(t, CONNECTING, deadline)); }
 
+void ignore_more_flag(struct thread *t) {
+    if (!has_namespace || syscall_number(t) == SYS_connect) return;
+    int index = syscall_number(t) == SYS_sendmsg ? 2 : 3;
+    uint64_t flags = syscall_arg(t, index);
+    int copy = flags & MSG_MORE ? copy_stream_socket(t, (int) syscall_arg(t, 0)) : -1;
+    if (copy < 0) return;
+    close(copy);
+    set_syscall_arg(t, index, flags & ~(uint64_t) MSG_MORE);
+}
+
 bool send_with_fast_open(struct thread *t) {
     int flags = flags_of(t);
     bool may_wait = has_namespace && flags & MSG_FASTOPEN && !(flags & MSG_DONTWAIT);

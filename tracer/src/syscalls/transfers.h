@@ -23,6 +23,9 @@ bool receive_all(struct thread *t, int flags, nanos deadline);
 // Blocks a thread whose connect has begun the handshake.
 void await_handshake(struct thread *t, nanos deadline);
 
+// Removes MSG_MORE from a send on a stream socket. The kernel would hold the data back until one of its timers expires.
+void ignore_more_flag(struct thread *t);
+
 // Handles a blocking send with MSG_FASTOPEN as a connect and a send, and returns true. Returns false for any other
 // call.
 bool send_with_fast_open(struct thread *t);
