@@ -151,4 +151,35 @@ final class KeepCommandIT {
         replace("source.py", "\"wrong\"", "m[\"body\"].get(\"echo\")");
         glomers(0, "run @/kept");
     }
+
+    @Test
+    @Tag("long")
+    void aReplayBuildsAKeptNodeThatRanInACopy() throws IOException {
+        assumePython();
+        Files.createDirectory(directory.resolve(".git"));
+        Files.writeString(directory.resolve("source.py"), """
+            import json, sys
+            for line in sys.stdin:
+                m = json.loads(line)
+                echo = "wrong" if "MODE" == "bad" else m["body"].get("echo")
+                body = {"type": m["body"]["type"] + "_ok", "in_reply_to": m["body"]["msg_id"], "echo": echo}
+                print(json.dumps({"src": m["dest"], "dest": m["src"], "body": body}), flush=True)
+            """);
+        Files.writeString(directory.resolve("echo.yaml"), """
+            question: Does it echo?
+            workload: echo
+            node: {build: 'sed "s/MODE/$MODE/" source.py > built.py', command: [python3, built.py]}
+            options: {node-count: 1, time-limit: 1}
+            matrix: {env.MODE: [bad, good]}
+            """);
+        glomers(1, "run @/echo.yaml");
+        glomers(0, "keep @/echo.yaml --cell env.MODE=bad --directory @/kept --name echo --trials 5 --variations 1");
+        assertFalse(Files.readString(directory.resolve("kept/echo.txt")).contains(".glomers"));
+
+        // The directory has the build of the other value.
+        glomers(1, "replay @/kept/echo.txt");
+
+        replace("source.py", "\"bad\"", "\"never\"");
+        glomers(0, "replay @/kept/echo.txt");
+    }
 }

@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /** The text of a new regression test, which has been read back and has been seen to fail. */
@@ -27,29 +26,19 @@ public final class RegressionDraft {
     }
 
     /**
-     * Runs the scenario as it will be read from a file. Empty if it does not show the bug then.
+     * Runs the scenario as it will be read from a file. Empty if it does not show the bug then. The run decides which of
+     * its ops are marked as succeeded.
      *
+     * @param afterBuild the plan for the file. It differs if the build in the settings puts the node elsewhere
      * @param directory the existing directory of the future file
-     * @param build the script that builds the node; empty if there is none
      */
     public static Optional<RegressionDraft> of(
-            TestPlan plan, Scenario scenario, String bug, int variations, String build, Path directory)
+            TestPlan plan, TestPlan afterBuild, Scenario scenario, RegressionFile settings, Path directory)
             throws IOException {
-        return of(
-                plan,
-                scenario,
-                new RegressionFile(bug, variations, build, new TreeSet<>(), Optional.empty()),
-                directory);
-    }
-
-    /** The same with all settings of the file. The run decides which of its ops are marked as succeeded. */
-    public static Optional<RegressionDraft> of(
-            TestPlan plan, Scenario scenario, RegressionFile settings, Path directory) throws IOException {
         Path scratch = Files.createTempFile(directory, ".", ".tmp");
-        String script = ScenarioFile.textWithFlags(scratch, plan, scenario);
         PreparedTest test;
         try {
-            Files.writeString(scratch, script);
+            Files.writeString(scratch, ScenarioFile.textWithFlags(scratch, plan, scenario));
             test = SavedTests.load(scratch, directory);
         } finally {
             Files.delete(scratch);
@@ -65,6 +54,7 @@ public final class RegressionDraft {
                 .flatMap(String::lines)
                 .findFirst()
                 .orElse("");
+        String script = ScenarioFile.textWithFlags(scratch, afterBuild, scenario);
         return Optional.of(new RegressionDraft(test, file, file.text(explanation, script)));
     }
 

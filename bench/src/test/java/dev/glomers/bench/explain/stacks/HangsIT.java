@@ -24,6 +24,7 @@ import dev.glomers.bench.needs.Need;
 import dev.glomers.bench.plan.TestPlan;
 import dev.glomers.bench.process.SearchBudget;
 import dev.glomers.bench.regression.RegressionDraft;
+import dev.glomers.bench.regression.RegressionFile;
 import dev.glomers.bench.result.FailureKind;
 import dev.glomers.bench.result.TestResult;
 import dev.glomers.bench.session.Status;
@@ -41,6 +42,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -246,7 +248,8 @@ class HangsIT {
         ScenarioRun smallest = shrunk.smallest();
         assertTrue(shrunk.isSmaller());
         assertEquals(FailureKind.ofHang(hang.key()), FailureKind.of(smallest.play()));
-        assertTrue(RegressionDraft.of(smallest.plan(), smallest.scenario(), "hang", 0, "", directory)
+        RegressionFile settings = new RegressionFile("hang", 0, "", new TreeSet<>(), Optional.empty());
+        assertTrue(RegressionDraft.of(smallest.plan(), smallest.plan(), smallest.scenario(), settings, directory)
                 .isPresent());
     }
 

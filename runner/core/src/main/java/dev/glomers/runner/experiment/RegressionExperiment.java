@@ -41,6 +41,19 @@ public final class RegressionExperiment {
         return filesAt(path).stream().anyMatch(RegressionExperiment::isRegression);
     }
 
+    /** Whether this file is a regression test with a script that builds its node. */
+    public static boolean hasBuild(Path file) {
+        try {
+            return file.toString().endsWith(RegressionFile.ENDING)
+                    && RegressionFile.read(file)
+                            .filter(settings -> !settings.build().isEmpty())
+                            .isPresent();
+        } catch (IOException | ScenarioException e) {
+            // Whoever loads the test reports the mistake.
+            return false;
+        }
+    }
+
     private static List<Path> filesAt(Path path) {
         if (Files.isDirectory(path)) {
             return IfReadable.get(() -> RegressionFile.in(path)).orElse(List.of());
@@ -195,7 +208,7 @@ public final class RegressionExperiment {
     }
 
     /** The node in its own directory. A copy that a build has left would never get the user's later changes. */
-    private static Launch.AsProcess outsideCopy(Launch.AsProcess node) {
+    public static Launch.AsProcess outsideCopy(Launch.AsProcess node) {
         return new Launch.AsProcess(
                 outsideCopy(node.program()),
                 node.arguments().stream().map(ScriptOutput::withoutCopies).toList(),

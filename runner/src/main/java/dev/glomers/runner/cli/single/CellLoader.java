@@ -16,6 +16,7 @@ import dev.glomers.runner.experiment.IdleOptions;
 import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.experiment.OptionOverrides;
 import dev.glomers.runner.experiment.OwnNodes;
+import dev.glomers.runner.experiment.RegressionExperiment;
 import dev.glomers.runner.run.CellTask;
 import dev.glomers.runner.run.NodeBuilds;
 import dev.glomers.runner.support.UserError;
@@ -26,6 +27,18 @@ import java.util.Optional;
 
 /** Loads one cell of an experiment as the test that {@code glomers run} would run for it. */
 record CellLoader(GlomersCommand command, NodeBuilds builds) {
+    /** Runs the build that a regression test names, as {@code glomers run} does. Does nothing for any other argument. */
+    void buildRegression(TestArguments arguments) throws InterruptedException {
+        Path file = Path.of(arguments.target());
+        boolean choosesNode = arguments.namesNode() || !arguments.node.build().isEmpty();
+        if (choosesNode || !RegressionExperiment.hasBuild(file)) {
+            return;
+        }
+        if (builds.ready(ExperimentArgument.read(file).cells()).get(0).node() instanceof NodeSpec.Missing missing) {
+            throw new UserError(file + ": found no node for this test: " + missing.why());
+        }
+    }
+
     LoadedTest load(TestArguments arguments, Map<TestOption, String> values) throws InterruptedException {
         String target = arguments.target();
         String instead = "a workload or a stored test; an experiment names its own";

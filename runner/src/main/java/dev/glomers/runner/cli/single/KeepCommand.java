@@ -184,7 +184,7 @@ public final class KeepCommand extends SingleTestCommand {
                 KeptTest.of(confirmed, run.scenario().withSeed(run.plan().seed()), named);
         Path whole = Files.createDirectories(directory).toAbsolutePath();
         RegressionFile settings = new RegressionFile(bug, variations, kept.build(), new TreeSet<>(), unshrunk);
-        return RegressionDraft.of(kept.plan(), kept.scenario(), settings, whole)
+        return RegressionDraft.of(kept.plan(), kept.planAfterBuild(), kept.scenario(), settings, whole)
                 .orElseThrow(() -> new UserError("The test showed " + bug + ", but not when it ran again from its new"
                         + " file, so nothing was kept\n    if its experiment has changed since, find the failure again;"
                         + " otherwise see docs/troubleshooting.md#find-out-why-a-test-does-not-reproduce"));

@@ -59,6 +59,16 @@ record KeptTest(TestPlan plan, Scenario scenario, String build) {
         return new KeptTest(plain, scenario, build);
     }
 
+    /** The test may have run in a copy that a build has left, but the file's own build leaves none. */
+    TestPlan planAfterBuild() {
+        if (build.isEmpty() || !(plan.nodeRoles().get(0).launch() instanceof Launch.AsProcess process)) {
+            return plan;
+        }
+        return plan.toBuilder()
+                .equalNodes(RegressionExperiment.outsideCopy(process), plan.nodes())
+                .build();
+    }
+
     private static List<Cell> cells(TestPlan plan, Optional<List<Cell>> named) {
         return named.orElseGet(
                 () -> UnrecordedOrigin.cellsNear(plan, Home.find().experiments()));

@@ -114,7 +114,9 @@ abstract class SingleTestCommand extends ArchiveCommand {
         try (NodeBuilds builds = newBuilds()) {
             arguments.node.buildWith(builds);
             ArchivedTests archived = new ArchivedTests(archive, arguments.selection);
-            LoadedTest loaded = load(new TestLoader(arguments, values, archived, new CellLoader(this, builds)));
+            CellLoader cells = new CellLoader(this, builds);
+            cells.buildRegression(arguments);
+            LoadedTest loaded = load(new TestLoader(arguments, values, archived, cells));
             renewNodes(loaded.test().plan(), builds);
             requireNodes(loaded.test().plan());
             checkTest(loaded);
