@@ -75,4 +75,23 @@ final class LargeRunIT {
         glomers("run", file.toString(), "--engine=simulator", "--cell=sound,repeat=1", "--faults-from=" + run);
         assertTrue(PlayedFaults.script(newestRun().cells().get(0)).orElseThrow().contains("start-partition"));
     }
+
+    @Test
+    void aValidTestThatMissesALimitKeepsItsDiagram() throws IOException {
+        Path file = Files.writeString(folder.resolve("large.yaml"), """
+                question: Are there enough operations?
+                workload: unique-ids
+                node: unique-ids
+                options: {node-count: 2, time-limit: 2}
+                cases:
+                  - {name: sound, repeats: 100}
+                  - {name: missed, expectations: {ops: "> 100000"}}
+                """);
+        Printed printed = Printed.by(List.of("run", file.toString(), "--results=" + folder.resolve("results")));
+
+        assertEquals(1, printed.exitCode(), printed::toString);
+        Path run = newestRun().directory();
+        assertFalse(Files.exists(Archive.cellFolder(run, "sound,repeat=1").resolve("store")));
+        assertTrue(Files.exists(Archive.cellFolder(run, "missed").resolve("store/spacetime.html")));
+    }
 }

@@ -18,6 +18,13 @@ public sealed interface Expectation {
 
     ExpectationResult check(CellStatus status, SortedMap<String, Double> metrics);
 
+    /** Whether it asks for nothing but a valid verdict, and no lost or duplicated values. */
+    default boolean asksOnlyForValidity() {
+        return this instanceof Figure figure
+                ? figure.forbidsViolations()
+                : this instanceof Verdict verdict && verdict.expected() == CellStatus.VALID;
+    }
+
     /** The expectation that an archived cell was graded by; empty if no experiment or flag sets it. */
     static Optional<Expectation> of(ExpectationResult result) {
         if (result.equals(Outcome.OTHER_CONFIGURATION)) {
@@ -85,6 +92,10 @@ public sealed interface Expectation {
 
     /** A limit for a metric. A missing metric fails every limit. */
     record Figure(Metric of, Limit limit) implements Expectation {
+        boolean forbidsViolations() {
+            return of.countsViolations() && limit.isMetBy(0) && !limit.isMetBy(1);
+        }
+
         @Override
         public String metric() {
             return of.label();

@@ -1,7 +1,6 @@
 package dev.glomers.runner.experiment;
 
 import dev.glomers.bench.plan.TestOption;
-import dev.glomers.runner.archive.Metric;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -78,12 +77,7 @@ public record UnjudgedLimits(List<Expectation> limits, List<String> changes) {
 
     /** A node that must lose or duplicate nothing must not do so in another test either. */
     private static boolean dependsOnConditions(Expectation expectation) {
-        if (!(expectation instanceof Expectation.Figure figure)) {
-            return false;
-        }
-        boolean countsErrors = figure.of() == Metric.LOST_COUNT || figure.of() == Metric.DUPLICATED_COUNT;
-        boolean allowsOnlyZero = figure.limit().isMetBy(0) && !figure.limit().isMetBy(1);
-        return !(countsErrors && allowsOnlyZero);
+        return expectation instanceof Expectation.Figure figure && !figure.forbidsViolations();
     }
 
     /** Returns the expectations without these limits. */

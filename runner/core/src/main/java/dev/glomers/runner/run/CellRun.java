@@ -4,7 +4,6 @@ import dev.glomers.bench.input.PreparedTest;
 import dev.glomers.bench.input.SavedStores;
 import dev.glomers.bench.jepsen.TimelineText;
 import dev.glomers.bench.scenario.FaultScript;
-import dev.glomers.bench.workload.Workloads;
 import dev.glomers.runner.archive.ArchiveException;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
@@ -18,7 +17,6 @@ import dev.glomers.runner.engine.Attempt;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.engine.HarnessOutcome;
 import dev.glomers.runner.experiment.Cell;
-import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.experiment.RecordedFaults;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -235,9 +233,7 @@ record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
         Cell cell = test.cell();
         Path directory = context.directoryOf(cell);
         if (context.trims(cell, result) && SavedStores.isInVirtualTime(directory)) {
-            if (cell.node() instanceof NodeSpec.Program
-                    && !cell.hasScenario()
-                    && Workloads.builtInNames().contains(cell.workload())) {
+            if (RunContext.needsNoStore(cell)) {
                 TrimmedCell.removeStore(
                         directory,
                         test.result()

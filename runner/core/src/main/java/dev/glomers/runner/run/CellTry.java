@@ -57,7 +57,7 @@ record CellTry(CellRecord record, GradedTest test, AttemptQuality quality, Strin
         // The next cell may begin before this one is judged, unless a failure ends the run or another test follows.
         boolean mayBeFollowed = options.raceTested().contains(cell.id()) || StaleRerun.isCandidate(cell);
         Runnable endTurn = options.isFailFast() || mayBeFollowed ? () -> {} : turn::close;
-        Attempt attempt = context.newAttempt(cell, work, "").whenEnded(endTurn);
+        Attempt attempt = context.ownAttempt(cell).whenEnded(endTurn);
         WatchedTest watched = context.stopSwitch().get(() -> WatchedTest.run(context.engine(), task, attempt));
         if (!keepsTurn(context, cell, watched.outcome())) {
             endTurn.run();

@@ -1,5 +1,7 @@
 package dev.glomers.runner.run;
 
+import dev.glomers.bench.session.output.StoreDetail;
+import dev.glomers.bench.workload.Workloads;
 import dev.glomers.runner.archive.Archive;
 import dev.glomers.runner.archive.CellRecord;
 import dev.glomers.runner.archive.CellStatus;
@@ -10,7 +12,9 @@ import dev.glomers.runner.archive.TrimmedCell;
 import dev.glomers.runner.engine.Attempt;
 import dev.glomers.runner.engine.Engine;
 import dev.glomers.runner.experiment.Cell;
+import dev.glomers.runner.experiment.Expectation;
 import dev.glomers.runner.experiment.Experiment;
+import dev.glomers.runner.experiment.NodeSpec;
 import dev.glomers.runner.run.identity.Recorder;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -76,11 +80,30 @@ record RunContext(
 
     /** Whether it loses the files that a replay makes again. The table that grades several nodes links to the page of each test. */
     boolean trims(Cell cell, CellRecord result) {
+        return trimsIfPassed(cell) && PackedStore.isFor(result);
+    }
+
+    private boolean trimsIfPassed(Cell cell) {
         return options.packsStores()
                 && isLargeRun()
-                && PackedStore.isFor(result)
                 && !cell.parameters().containsKey(Experiment.NODE)
                 && CellTask.isVirtual(cell, engine);
+    }
+
+    /** Whether a trimmed cell loses its whole store, because its record is enough for a replay. */
+    static boolean needsNoStore(Cell cell) {
+        return cell.node() instanceof NodeSpec.Program
+                && !cell.hasScenario()
+                && Workloads.builtInNames().contains(cell.workload());
+    }
+
+    /** For the cell's own test, which draws no pictures that a valid verdict is sure to delete. */
+    Attempt ownAttempt(Cell cell) throws IOException {
+        Attempt attempt = newAttempt(cell, workDirectoryOf(cell), "");
+        boolean losesStoreIfValid = trimsIfPassed(cell)
+                && needsNoStore(cell)
+                && cell.expectations().stream().allMatch(Expectation::asksOnlyForValidity);
+        return losesStoreIfValid ? attempt.withDetail(StoreDetail.NONE_IF_VALID) : attempt;
     }
 
     /** Ctrl-C also reaches the harness and the nodes, so a test that fails or differs after it says nothing about its cell. */

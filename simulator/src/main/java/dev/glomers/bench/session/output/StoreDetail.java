@@ -8,6 +8,8 @@ public enum StoreDetail {
     FEW_IF_VALID,
     /** The same for a test that has passed without its preemptions, so that no further run has to explain a failure. */
     OF_RACE,
+    /** No pictures for a valid test, because the caller deletes them, and all files for any other test. */
+    NONE_IF_VALID,
     /** No pictures in virtual time, where the seed repeats the test. */
     FOR_HUNT
 }

@@ -78,7 +78,8 @@ final class TestAnalysis {
 
     TestResult finish(TestResult result) throws IOException {
         result.observed().forEach(this::keep);
-        if (result.scene().isPresent() && (detail != StoreDetail.FEW_IF_VALID || !result.hasFoundNothing())) {
+        boolean savesSpace = detail == StoreDetail.FEW_IF_VALID || detail == StoreDetail.NONE_IF_VALID;
+        if (result.scene().isPresent() && !(savesSpace && result.hasFoundNothing())) {
             store.writeText(result.historyOrEmpty());
         }
         if (result.verdict().isEmpty()) {
@@ -156,8 +157,14 @@ final class TestAnalysis {
             }
         }
         List<String> causes = found.stream().map(Explanation::text).toList();
-        found.addAll(explanations(Kind.PICTURE, EvidenceFiles.write(scene, pictured, store.directory())));
-        List<String> stories = drawSpacetime(scene, result, blames);
+        List<Warning> undone = hasPassed
+                ? UndoneTasks.inMessages(scene, () -> journal).stream().toList()
+                : List.of();
+        List<String> stories = List.of();
+        if (detail != StoreDetail.NONE_IF_VALID || !result.isValid() || !undone.isEmpty()) {
+            found.addAll(explanations(Kind.PICTURE, EvidenceFiles.write(scene, pictured, store.directory())));
+            stories = drawSpacetime(scene, result, blames);
+        }
         found.addAll(explanations(
                 Kind.STORY, stories.stream().limit(isTraceable ? 1 : 0).toList()));
         List<Cost> costs = hasPassed
@@ -177,9 +184,6 @@ final class TestAnalysis {
                         stories,
                         "costs",
                         costs.stream().map(Cost::toEdn).toList()));
-        List<Warning> undone = hasPassed
-                ? UndoneTasks.inMessages(scene, () -> journal).stream().toList()
-                : List.of();
         return result.withAnalysis(whole, costs, Optional.empty()).with(found, undone);
     }
 
