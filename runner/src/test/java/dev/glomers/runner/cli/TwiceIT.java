@@ -138,6 +138,19 @@ final class TwiceIT {
     }
 
     @Test
+    void anUndecidedTestRunsOnlyOnce() throws IOException {
+        glomers(4, "run " + Files.writeString(directory.resolve("idle.yaml"), """
+                question: Does it reproduce?
+                workload: broadcast
+                node: broadcast
+                options: {node-count: 1, time-limit: 1, rate: 0}
+                """));
+
+        assertEquals(CellStatus.UNKNOWN, onlyCell().status());
+        assertNull(onlyCell().replay());
+    }
+
+    @Test
     void aFailureThatVanishesInItsReplayIsNotOfferedForShrinking() {
         String screen = glomers(1, "test " + counting("", "fails-once")).out();
 

@@ -173,8 +173,9 @@ record CellRun(RunContext context, long runSeed, CpuAccounts cpu) {
         Cell cell = first.cell();
         Engine engine = context.engine();
         boolean runsTwice = context.options().runsTwice();
-        // A valid test that has missed an expectation has no anomaly that a second run could confirm.
-        boolean hasFailed = !first.grading().hasPassed() && first.result().status() != CellStatus.VALID;
+        // An undecided test, or a valid one that has missed a limit, has no anomaly that a second run could confirm.
+        boolean hasFailed =
+                first.grading().outcome() == Outcome.FAILED && first.result().status() != CellStatus.VALID;
         boolean isWanted =
                 runsTwice ? SecondRun.isPossible(first.outcome()) : hasFailed && SecondRun.isAdvisable(first.outcome());
         if (!isWanted || !CellTask.isRepeatable(cell, engine)) {
