@@ -174,10 +174,12 @@ record RankingSentences(Comparison comparison, String scope, List<Standing> stan
                                         ? "are about the same"
                                         : "show no clear difference",
                                 effect.whereCalm());
-        String sentence = "%s%s has %s than %s%s (%s)%s"
-                .formatted(
-                        scope, name(lead.from()), comparative(), name(lead.to()), lead.scope(), lead.against(), rest);
-        return Statement.of(sentence, leads).needing(effect.needed());
+        return Statement.of(clauseOf(lead) + rest, leads).needing(effect.needed());
+    }
+
+    private String clauseOf(Gap lead) {
+        return "%s%s has %s than %s%s (%s)"
+                .formatted(scope, name(lead.from()), comparative(), name(lead.to()), lead.scope(), lead.against());
     }
 
     /** The leader and the rivals that it does not beat in general, against the first one that it does. */
@@ -209,11 +211,10 @@ record RankingSentences(Comparison comparison, String scope, List<Standing> stan
 
     /** An unbeaten rival has a worse mean than a beaten one, so the unbeaten ones cannot be called the best. */
     private Statement aheadOfOne(Gap lead, List<Integer> unbeaten) {
-        String sentence = "%s%s has %s than %s%s (%s)."
-                .formatted(scope, name(lead.from()), comparative(), name(lead.to()), lead.scope(), lead.against());
         String rivals =
                 Enumeration.some(unbeaten.stream().map(this::nameWithMean).toList(), MAX_NAMED);
-        return Statement.of(sentence, List.of(lead)).adding("A general lead over " + rivals + " is not clear.");
+        return Statement.of(clauseOf(lead) + ".", List.of(lead))
+                .adding("A general lead over " + rivals + " is not clear.");
     }
 
     private Statement nobody() {
