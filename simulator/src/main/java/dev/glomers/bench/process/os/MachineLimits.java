@@ -4,7 +4,7 @@ import dev.glomers.checkers.text.WordTable;
 import java.util.Map;
 import java.util.Optional;
 
-/** Explains errors of the operating system that come from a limit of the machine, and not from a node. */
+/** Explains errors of the operating system that come from a limit of the machine. */
 public final class MachineLimits {
     private static final Map<String, String> FIXES = WordTable.read(MachineLimits.class, "limits.txt");
 
@@ -20,6 +20,6 @@ public final class MachineLimits {
 
     /** Why the harness could not go on, and the fix, if this error of the operating system is about one of its limits. */
     public static Optional<String> ofHarness(String error) {
-        return explain(error).map(limit -> "The engine could not go on, and no node is the cause: " + limit + ".");
+        return explain(error).map(limit -> "The engine could not go on, because " + limit + ".");
     }
 }
