@@ -178,9 +178,9 @@ final class SpacetimePage {
         return json.substring(json.indexOf(BODY) + BODY.length(), json.length() - 1);
     }
 
-    /** A packet whose body has only the type, and the first letters of the real body. */
+    /** A packet whose body has only the beginnings of the type and of the real body. */
     static Packet cut(Packet packet, int letters) {
-        ObjectNode body = Json.body(packet.type()).put(CUT, Cut.at(bodyOf(packet), letters));
+        ObjectNode body = Json.body(Cut.at(packet.type(), VALUE)).put(CUT, Cut.at(bodyOf(packet), letters));
         return Packet.of(new Message(packet.src(), packet.dest(), body));
     }
 
