@@ -55,8 +55,17 @@ public record StatsChecker(boolean isOfScenario) implements Checker {
             return counted;
         }
         Set<String> missing = neverSucceeded(history);
-        if (!Collections.disjoint(missing, FaultFreePeriods.functions(history))
-                || new AvailabilityChecker(required).check(history).validity() == Validity.INVALID) {
+        if (new AvailabilityChecker(required).check(history).validity() == Validity.INVALID) {
+            return counted;
+        }
+        if (isOfScenario && history.clientOps().allMatch(op -> op.type() == OpType.INVOKE || hasGivenUp(op))) {
+            return unknown(
+                    counted,
+                    Sentences.withHint(
+                            "The nodes answered each request with a timeout, which the scenario's delays may explain",
+                            "add a request at a time without delays"));
+        }
+        if (!Collections.disjoint(missing, FaultFreePeriods.functions(history))) {
             return counted;
         }
         String cause =
@@ -66,9 +75,19 @@ public record StatsChecker(boolean isOfScenario) implements Checker {
         String fix = required instanceof Availability.Any
                 ? "test without faults, and if that passes, with a longer nemesis-interval and time-limit"
                 : "";
+        return unknown(counted, Sentences.withHint(cause, fix));
+    }
+
+    private static Verdict unknown(Verdict counted, Sentences why) {
         Map<Keyword, @Nullable Object> results = new LinkedHashMap<>(counted.results());
-        results.putAll(Explained.entries(Sentences.withHint(cause, fix)));
+        results.putAll(Explained.entries(why));
         return new Verdict(Validity.UNKNOWN, results);
+    }
+
+    /** Whether the node itself has answered with the error {@code timeout}. */
+    private static boolean hasGivenUp(Op op) {
+        return op.extra().get(Keyword.of("error")) instanceof List<?> nameAndText
+                && nameAndText.contains(Keyword.of("timeout"));
     }
 
     /** Jepsen's verdict, which does not look at faults. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.glomers.checkers.edn.Edn;
+import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
@@ -48,6 +49,17 @@ class StatsCheckerTest {
                 true,
                 Edn.write(verdict.toEdn())
                         .contains(":crash {:valid? false, :count 1, :ok-count 0, :fail-count 0, :info-count 1}"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"timeout, UNKNOWN", "crash, INVALID"})
+    void aScenarioMayLeaveANodeNoAnswerButATimeout(String error, Validity expected) {
+        History history = new History(List.of(
+                new Op(0, 0, OpType.INVOKE, 0, "txn", null, Map.of()),
+                new Op(1, 100, OpType.INFO, 0, "txn", null, Edn.map("error", List.of(Keyword.of(error), "why")))));
+
+        assertEquals(expected, new StatsChecker().ofScenario().check(history).validity());
+        assertEquals(Validity.INVALID, new StatsChecker().check(history).validity());
     }
 
     /** Words such as {@code 3 kill} and {@code 5 read 6}: a read that failed. */

@@ -11,6 +11,8 @@ import dev.glomers.bench.scenario.Scenario;
 import dev.glomers.bench.session.Status;
 import dev.glomers.bench.session.recording.Recording;
 import dev.glomers.bench.simulation.Outcome;
+import dev.glomers.checkers.edn.Edn;
+import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.text.Warning;
 import java.nio.file.Path;
@@ -99,8 +101,13 @@ class ShrunkRunsIT {
         assertEquals(Status.INVALID, wrong.status());
         Outcome corrected = failure.mutant().twin().run(smallest);
         // The smallest split brain has two nodes. Neither is a majority, so correct nodes refuse every request.
-        boolean refusesAll =
-                corrected.history().clientOps().allMatch(op -> op.type() == OpType.INVOKE || op.type() == OpType.FAIL);
+        // And the delays that make a wrong node retry make a correct one give up.
+        boolean refusesAll = corrected
+                .history()
+                .clientOps()
+                .allMatch(op -> op.type() == OpType.INVOKE
+                        || op.type() == OpType.FAIL
+                        || Keyword.of("timeout").equals(Edn.at(op.extra(), "error", 0)));
         if (!refusesAll || corrected.status() != Status.UNKNOWN) {
             corrected.assertValid();
         }
