@@ -1,4 +1,3 @@
-# Kills, pauses and message loss need the simulator; Maelstrom's only fault is the partition.
 # The effect of a nemesis on a test depends on the test's seed, so look at longest-cut before you compare gaps.
 question: What does a linearizable store cost, in messages and in time, and how long is it gone when things break?
 report: {metrics: [msgs-per-op, op-latency.p50, downtime], by: strategy}
