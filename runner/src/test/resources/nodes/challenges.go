@@ -33,7 +33,7 @@ type entry struct {
 // A peer gets the entries of the log. Those before confirmed have arrived, and those before sent are on their way.
 type peer struct {
 	confirmed, sent int
-	sentAt          time.Time
+	waitingSince    time.Time
 }
 
 type register struct {
@@ -102,7 +102,7 @@ func add(e entry) {
 // Sends a peer the entries that it may not have.
 func share(id string) {
 	p := peers[id]
-	if p.confirmed < p.sent && time.Since(p.sentAt) > patience {
+	if p.confirmed < p.sent && time.Since(p.waitingSince) > patience {
 		p.sent = p.confirmed
 	}
 	var entries []entry
@@ -113,7 +113,10 @@ func share(id string) {
 	}
 	if entries != nil {
 		send(id, body{"type": "share", "from": p.sent, "to": len(log), "entries": entries})
-		p.sent, p.sentAt = len(log), time.Now()
+		if p.sent == p.confirmed {
+			p.waitingSince = time.Now()
+		}
+		p.sent = len(log)
 	}
 }
 
@@ -234,7 +237,7 @@ func handle(m message) {
 		p := peers[m.Src]
 		from, to := int(b["from"].(float64)), int(b["to"].(float64))
 		if from <= p.confirmed && p.confirmed < to {
-			p.confirmed = to
+			p.confirmed, p.waitingSince = to, time.Now()
 		}
 	default:
 		handleQueue(m, kind)
