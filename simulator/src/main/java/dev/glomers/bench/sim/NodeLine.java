@@ -50,6 +50,8 @@ public final class NodeLine {
     /** What Jackson adds for programmers: the name of a feature that would allow the mistake. */
     private static final Pattern FEATURE = Pattern.compile("(?s)(?:: enable |\\s*\\(not recognized as ).*");
 
+    private static final Map<String, String> PRINTED_VALUES = WordTable.read(NodeLine.class, "printed.txt");
+
     private static final JsonMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
                     .enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS)
                     .streamReadConstraints(StreamReadConstraints.builder()
@@ -201,8 +203,7 @@ public final class NodeLine {
     private static NodeMistake notJson(byte[] line, String why) {
         String found = printed(line) + "not JSON";
         String text = QuotedOutput.of(line).strip();
-        for (Map.Entry<String, String> value :
-                WordTable.read(NodeLine.class, "printed.txt").entrySet()) {
+        for (Map.Entry<String, String> value : PRINTED_VALUES.entrySet()) {
             if (Pattern.compile(value.getKey()).matcher(text).lookingAt()) {
                 String[] kindAndFix = value.getValue().split(": ", 2);
                 return new NodeMistake("it printed " + kindAndFix[0] + " instead of JSON", kindAndFix[1], line);
