@@ -115,7 +115,7 @@ public final class ShellSecrets {
         List<Secret> secrets = new ArrayList<>();
         new TreeMap<>(environment).forEach((name, value) -> {
             Secret variable = ofVariable(name, value);
-            boolean isPublic = CredentialOptions.isAbsolutePath(value)
+            boolean isPublic = CredentialOptions.isAbsolutePath(value.replaceFirst("^(unix|file)://", ""))
                     || InheritedVariables.isOfSession(name)
                     || TerminalVariables.contains(name)
                     || OF_JOB.matcher(name).matches()

@@ -85,4 +85,9 @@ class InheritedVariablesTest {
 
         assertEquals(List.of("SESSION_SEED"), masked.stream().map(Secret::name).toList());
     }
+
+    @Test
+    void theAddressOfALocalSocketIsAPathAndNoSecret() {
+        assertEquals(List.of(), ShellSecrets.exported(environment("DOCKER_HOST=unix:///tmp/daemon8412095/docker.sock")));
+    }
 }
