@@ -97,7 +97,10 @@ final class DockerFaultsIT {
                 assertTrue(String.valueOf(endings.get(name)).startsWith(words), () -> endings + "\n" + ended.output()));
     }
 
-    /** Only the time limit ends this test, so it is short at first. On a busy machine, the node also answers late. */
+    /**
+     * Only the time limit ends this test, so it is short at first. On a busy machine, the node also answers late, which
+     * the strict checks would not pass.
+     */
     @Test
     @Tag("release")
     void aNodeThatFloodsItsLogIsValidWithAWarning() throws Exception {
@@ -107,7 +110,7 @@ final class DockerFaultsIT {
             glomers("""
                     question: Is a flood in the log as harmless in a container?
                     workload: echo
-                    options: {node-count: 1, time-limit: %d, rate: 10}
+                    options: {node-count: 1, time-limit: %d, rate: 10, strict: false}
                     cases: [{name: flood, node: {command: [NODES/flood.sh, stderr]}}]
                     """.formatted(seconds)).run();
             ending = ending("flood");

@@ -129,7 +129,10 @@ public final class StoreReader {
         } catch (IOException e) {
             return unreadable(String.valueOf(e.getMessage()));
         }
-        if (exitCode.isPresent() && checked.stated() != validity(exitCode.getAsInt())) {
+        // In Maelstrom's place, bench --strict also counts the warnings in its exit code.
+        if (exitCode.isPresent()
+                && checked.stated() != validity(exitCode.getAsInt())
+                && ExitCodes.of(checked.result()) != exitCode.getAsInt()) {
             return unreadable("The exit code " + exitCode.getAsInt() + " says "
                             + SecondOpinion.said(validity(exitCode.getAsInt())) + ", but results.edn says "
                             + SecondOpinion.said(checked.stated()) + ".")
