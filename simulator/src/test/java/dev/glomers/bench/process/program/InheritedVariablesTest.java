@@ -88,6 +88,7 @@ class InheritedVariablesTest {
 
     @Test
     void theAddressOfALocalSocketIsAPathAndNoSecret() {
-        assertEquals(List.of(), ShellSecrets.exported(environment("DOCKER_HOST=unix:///tmp/daemon8412095/docker.sock")));
+        assertEquals(
+                List.of(), ShellSecrets.exported(environment("DOCKER_HOST=unix:///tmp/daemon8412095/docker.sock")));
     }
 }
