@@ -4,6 +4,7 @@ import dev.glomers.checkers.edn.Keyword;
 import dev.glomers.checkers.history.History;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -40,9 +41,12 @@ public final class Checks {
     /**
      * The same for a test of a few chosen ops. Correct nodes may refuse all ops of a function there, so {@code :stats}
      * is only invalid if no op at all was ok.
+     *
+     * @param holdUps the times at which the scenario's rules have lost a message or delayed it for long
      */
-    public static Checker ofScenario(Checker workload, Availability availability) {
-        return all(history -> new StatsChecker().ofScenario().check(history, availability), workload, availability);
+    public static Checker ofScenario(Checker workload, Availability availability, NavigableSet<Long> holdUps) {
+        Checker stats = history -> new StatsChecker().ofScenario().check(history, availability, holdUps);
+        return all(stats, workload, availability);
     }
 
     /**

@@ -7,16 +7,19 @@ import dev.glomers.checkers.history.LocalOps;
 import dev.glomers.checkers.history.Op;
 import dev.glomers.checkers.history.OpType;
 import dev.glomers.checkers.picture.Finding;
+import dev.glomers.checkers.picture.Operation;
 import dev.glomers.checkers.text.Sentences;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +53,11 @@ public record StatsChecker(boolean isOfScenario) implements Checker {
      * remedy.
      */
     Verdict check(History history, Availability required) {
+        return check(history, required, Collections.emptyNavigableSet());
+    }
+
+    /** @param holdUps see {@link Checks#ofScenario}. They count as faults, but are not in the history. */
+    Verdict check(History history, Availability required, NavigableSet<Long> holdUps) {
         Verdict counted = checkWithoutExcuse(history);
         if (counted.validity() == Validity.VALID) {
             return counted;
@@ -58,12 +66,13 @@ public record StatsChecker(boolean isOfScenario) implements Checker {
         if (new AvailabilityChecker(required).check(history).validity() == Validity.INVALID) {
             return counted;
         }
-        if (isOfScenario && history.clientOps().allMatch(op -> op.type() == OpType.INVOKE || hasGivenUp(op))) {
+        if (isOfScenario && requests(history).allMatch(each -> hasGivenUp(each.last()) || hasMet(each, holdUps))) {
             return unknown(
                     counted,
                     Sentences.withHint(
-                            "The nodes answered each request with a timeout, which the scenario's delays may explain",
-                            "add a request at a time without delays"));
+                            "No request succeeded, which the scenario's lost or delayed messages may explain",
+                            "add a request " + TimeUnit.NANOSECONDS.toSeconds(FaultFreePeriods.RECOVERY_NANOS)
+                                    + " s after the last of them"));
         }
         if (!Collections.disjoint(missing, FaultFreePeriods.functions(history))) {
             return counted;
@@ -82,6 +91,20 @@ public record StatsChecker(boolean isOfScenario) implements Checker {
         Map<Keyword, @Nullable Object> results = new LinkedHashMap<>(counted.results());
         results.putAll(Explained.entries(why));
         return new Verdict(Validity.UNKNOWN, results);
+    }
+
+    private static Stream<Operation> requests(History history) {
+        return Operation.of(history).stream()
+                .filter(each ->
+                        each.invocation().isClient() && each.completion().isPresent());
+    }
+
+    /** Whether one of these times lies within a request, or so shortly before it that the nodes may not have recovered. */
+    private static boolean hasMet(Operation request, NavigableSet<Long> times) {
+        Long latest = times.floor(request.last().timeNanos());
+        return latest != null
+                && latest + FaultFreePeriods.RECOVERY_NANOS
+                        > request.invocation().timeNanos();
     }
 
     /** Whether the node itself has answered with the error {@code timeout}. */

@@ -10,10 +10,13 @@ import dev.glomers.bench.sim.NetworkStats;
 import dev.glomers.bench.simulation.Outcome;
 import dev.glomers.bench.simulation.Simulation;
 import dev.glomers.checkers.Validity;
+import dev.glomers.node.Protocol;
 import dev.glomers.protocol.Echo;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ScenarioPlayerTest {
     private static List<String> remarks(String... lines) {
@@ -36,6 +39,28 @@ final class ScenarioPlayerTest {
     @Test
     void rulesThatMatchAreNotReported() {
         assertEquals(List.of(), remarks("c* -> n0 echo 1ms", "c* -> n0 echo 5ms from 100", "* -> * 2ms"));
+    }
+
+    private static Validity validityOf(Simulation simulation, String scenario) {
+        Outcome outcome =
+                simulation.scenario(Scenario.read("mine.txt", scenario)).run();
+        return assertInstanceOf(Outcome.Judged.class, outcome).verdict().validity();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"c* -> n0 echo lost", "n0 -> c* echo_ok lost", "n0 -> c* echo_ok 60000ms"})
+    void aCorrectNodeDoesNotFailForTheMessagesThatAScenarioHoldsUp(String rule) {
+        assertEquals(Validity.UNKNOWN, validityOf(Simulation.of("echo", Echo::new), "0 client 0 echo \"a\"\n" + rule));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2000, lost, UNKNOWN", "20000, lost, INVALID", "2000, 5ms, INVALID"})
+    void aSilentNodeFailsIfOneRequestHadAFairChance(int millis, String fate, Validity expected) {
+        String scenario =
+                "0 client 0 echo \"a\"\n" + millis + " client 0 echo \"b\"\nc* -> n0 echo " + fate + " until 100";
+        Protocol silent = node -> node.on("echo", request -> {});
+
+        assertEquals(expected, validityOf(Simulation.of("echo", () -> silent), scenario));
     }
 
     private static Outcome.Judged broadcast(String scenario) {

@@ -26,10 +26,12 @@ import java.util.EnumSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
@@ -215,6 +217,11 @@ public final class ScenarioPlayer {
         ScriptedDelivery played = new ScriptedDelivery(scenario, seed, startNanos);
         fates = Optional.of(played);
         return played;
+    }
+
+    /** The times, from the start of the test, at which a rule has lost a message or delayed it for long. */
+    public NavigableSet<Long> holdUps() {
+        return fates.map(ScriptedDelivery::holdUps).orElseGet(TreeSet::new);
     }
 
     /**

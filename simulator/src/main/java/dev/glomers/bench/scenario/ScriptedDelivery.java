@@ -10,8 +10,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -21,9 +23,13 @@ import java.util.random.RandomGenerator;
  * rules and messages don't change it, unless the scenario asks for sequential delays.
  */
 final class ScriptedDelivery implements DeliveryPolicy {
+    /** A few hops with this delay can outlast a client's timeout, which is a second unless the latency is higher. */
+    private static final long HOLD_UP_NANOS = 100_000_000;
+
     private final Map<MessageKey, List<Long>> single = new LinkedHashMap<>();
     private final List<MessageRule> rules = new ArrayList<>();
     private final Set<MessageRule> decisive = new LinkedHashSet<>();
+    private final NavigableSet<Long> holdUps = new TreeSet<>();
     private final MessageNumbers numbers = new MessageNumbers();
     private final Seed seed;
     private final Optional<RandomGenerator> sequence;
@@ -41,18 +47,34 @@ final class ScriptedDelivery implements DeliveryPolicy {
     @Override
     public List<Long> decide(Packet packet, long nowNanos, Function<RandomGenerator, List<Long>> usual) {
         MessageKey key = numbers.next(packet);
+        long timeNanos = nowNanos - startNanos.getAsLong();
+        Optional<List<Long>> delays = delaysOfRule(key, timeNanos);
+        if (delays.isEmpty()) {
+            return usual.apply(sequence.orElseGet(() -> seed.fork(key.toString()).stream()));
+        }
+        // A lost message has no delay at all.
+        if (delays.get().stream().allMatch(delay -> delay >= HOLD_UP_NANOS)) {
+            holdUps.add(Math.max(0, timeNanos));
+        }
+        return delays.get();
+    }
+
+    private Optional<List<Long>> delaysOfRule(MessageKey key, long timeNanos) {
         List<Long> decided = single.get(key);
         if (decided != null) {
-            return decided;
+            return Optional.of(decided);
         }
-        long timeNanos = nowNanos - startNanos.getAsLong();
         for (MessageRule rule : rules) {
             if (rule.fits(key, timeNanos) && isDrawn(rule, key)) {
                 decisive.add(rule);
-                return rule.delaysNanos();
+                return Optional.of(rule.delaysNanos());
             }
         }
-        return usual.apply(sequence.orElseGet(() -> seed.fork(key.toString()).stream()));
+        return Optional.empty();
+    }
+
+    NavigableSet<Long> holdUps() {
+        return holdUps;
     }
 
     /** Decides whether a rule for some messages applies to this one. */

@@ -530,7 +530,7 @@ final class Findings {
             return Checks.ofRounds(workload.checker(), plan.availability());
         }
         if (schedule.isScripted()) {
-            return Checks.ofScenario(workload.checker().ofScenario(), plan.availability());
+            return Checks.ofScenario(workload.checker().ofScenario(), plan.availability(), schedule.holdUps());
         }
         // A hunt's own faults must not make a correct node fail.
         if (hasMaelstromsVerdict() && plan.faults().timing().isScheduled()) {

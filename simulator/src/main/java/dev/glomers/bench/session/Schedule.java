@@ -54,6 +54,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -527,6 +528,11 @@ final class Schedule {
                     + " guessed the leader from the traffic.");
         }
         return warnings;
+    }
+
+    /** See {@link ScenarioPlayer#holdUps}. */
+    NavigableSet<Long> holdUps() {
+        return Objects.requireNonNull(scenario, "The session has no scenario").holdUps();
     }
 
     /** The given scenario without what had no effect. */
