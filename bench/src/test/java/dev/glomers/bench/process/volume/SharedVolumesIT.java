@@ -142,7 +142,28 @@ class SharedVolumesIT {
                 service("holder", 1, "v:/v:shared", "flock:/v/lock write:/v/unsynced:x pause"),
                 service("client", 1, "v:/v:shared", "sleep:10 flock:/v/lock read:/v/unsynced sleep:3000"));
 
-        BenchRun run = test(
+        BenchRun run = testWithFaultOfHolder(fault);
+
+        assertEquals("flock:/v/lock: ok\nread:/v/unsynced: 'x'\n", results(run, "client"));
+        assertClientWentOnAtFirstKill(run);
+        assertEquals(!fault.equals("kill"), run.console().contains("kept a file in a shared volume"), run::toString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kill", "power-failure"})
+    void aRobustMutexNoticesThatAFaultHasEndedItsOwner(String fault) throws IOException {
+        writeSystem(
+                service("holder", 1, "v:/v:shared", "sleep:5 new-mutex:/v/mutex pause"),
+                service("client", 1, "v:/v:shared", "sleep:10 mutex:/v/mutex sleep:3000"));
+
+        BenchRun run = testWithFaultOfHolder(fault);
+
+        assertEquals("mutex:/v/mutex: EOWNERDEAD\n", results(run, "client"));
+        assertClientWentOnAtFirstKill(run);
+    }
+
+    private BenchRun testWithFaultOfHolder(String fault) {
+        return test(
                 "--nemesis",
                 fault,
                 "--nemesis-targets",
@@ -151,15 +172,15 @@ class SharedVolumesIT {
                 "1",
                 "--time-limit",
                 "5");
+    }
 
+    private static void assertClientWentOnAtFirstKill(BenchRun run) {
         Op first = run.history().ops().stream()
                 .filter(op -> String.valueOf(op.value()).contains("killed"))
                 .findFirst()
                 .orElseThrow();
-        assertEquals("flock:/v/lock: ok\nread:/v/unsynced: 'x'\n", results(run, "client"));
         assertEquals(
                 first.timeNanos() / 1e6, Double.parseDouble(log(run, "client").split(" ", 2)[0]), 3);
-        assertEquals(!fault.equals("kill"), run.console().contains("keeps a file in a shared volume"), run::toString);
     }
 
     @Test

@@ -4,6 +4,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <pthread.h>
 #include <semaphore.h>
 #include <signal.h>
 #include <stdio.h>
@@ -84,6 +85,18 @@ static int use_semaphore(const char *path, int waits) {
     return waits ? sem_init(semaphore, 1, 0) || sem_wait(semaphore) : sem_post(semaphore);
 }
 
+// Locks a robust mutex, and keeps it.
+static int lock_mutex(const char *path, int is_new) {
+    pthread_mutexattr_t kind;
+    if ((fd = open(path, O_RDWR | O_CREAT, 0644)) < 0 || ftruncate(fd, sizeof(pthread_mutex_t))) return -1;
+    pthread_mutex_t *mutex = mmap(NULL, sizeof *mutex, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
+    pthread_mutexattr_init(&kind);
+    pthread_mutexattr_setpshared(&kind, PTHREAD_PROCESS_SHARED);
+    pthread_mutexattr_setrobust(&kind, PTHREAD_MUTEX_ROBUST);
+    if (is_new) pthread_mutex_init(mutex, &kind);
+    return (errno = pthread_mutex_lock(mutex)) ? -1 : 0;
+}
+
 static int step(const char *name, const char *first, const char *second) {
 #define IS(text) !strcmp(name, text)
     if (IS("sleep")) return usleep(1000 * atoi(first));
@@ -101,6 +114,7 @@ static int step(const char *name, const char *first, const char *second) {
     if (IS("rmdir")) return rmdir(first);
     if (IS("exit-if-failed")) return has_failed ? (exit(1), 0) : 0;
     if (IS("wait") || IS("post")) return use_semaphore(first, IS("wait"));
+    if (IS("new-mutex") || IS("mutex")) return lock_mutex(first, IS("new-mutex"));
     if (IS("mkfifo")) return mkfifo(first, 0644);
     if (IS("mkdir")) return mkdir(first, 0755);
     if (IS("rename")) return rename(first, second);

@@ -55,7 +55,7 @@ final class DataElsewhere {
             life.warnEvenAfterEnd(
                     NodeProblem.Type.MISPLACED_DATA,
                     new Sentences(
-                            "keeps a file in a shared volume, where faults of its disk have no effect",
+                            "kept a file in a shared volume, where faults of its disk have no effect",
                             "to test whether the file survives them, mount its volume in only one node",
                             "The file: " + file.path()));
         }
