@@ -11,7 +11,7 @@
 # seconds for each instruction, so there are few of them.
 ARG BASE=debian:trixie-slim
 # A label can't be read from a jar, so the build refuses a VERSION that isn't the jars'.
-ARG VERSION=1.8.0
+ARG VERSION=2.0.0
 ARG MAELSTROM_VERSION=0.2.4
 ARG MAELSTROM_SHA256=301ec71d6b12af0d765edb413f5cf5aa1046b5609bd4e31376a0b549548e5799
 

@@ -45,7 +45,7 @@
   </modules>
 
   <properties>
-    <revision>1.8.0</revision>
+    <revision>2.0.0</revision>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Fixed, so that the same sources give the same jar bytes. -->

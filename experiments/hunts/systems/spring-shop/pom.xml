@@ -26,7 +26,7 @@
     <dependency>
       <groupId>dev.glomers</groupId>
       <artifactId>bench</artifactId>
-      <version>1.8.0</version>
+      <version>2.0.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
