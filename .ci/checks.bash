@@ -155,6 +155,8 @@ exit_after_failures() {
 # Builds everything with all linters. Then $logs/copy is a copy of the build, and $logs/installed has its package.
 pack() {
   echo "== packing all ($SECONDS s)"
+  # Later steps find the package by a pattern, which would also match that of an earlier version.
+  rm -rf -- runner/target/glomers-[0-9]*
   maven package -P 'long,!sbom' -DskipTests package
   cp -a . "$logs/copy"
   mkdir "$logs/installed"
