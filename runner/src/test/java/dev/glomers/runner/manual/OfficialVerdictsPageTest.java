@@ -68,9 +68,13 @@ final class OfficialVerdictsPageTest {
 
     @Test
     void theReadmeCountsBothDirectionsOfError() throws IOException {
-        List<String> header =
-                List.of("programs", "engine", "only plain fails", "only Glomers fails", "Glomers undecided");
-        List<List<String>> rows = Stream.concat(summary("small nodes", nodes), summary("solutions", solutions))
+        List<String> header = List.of(
+                "programs",
+                "engine",
+                "failures that Glomers passed",
+                "passes that Glomers failed",
+                "Glomers undecided");
+        List<List<String>> rows = Stream.concat(summary("model-written nodes", nodes), summary("solutions", solutions))
                 .toList();
         String sentence =
                 "The solutions come from %s public repositories, of which %s got another verdict in some challenge."
