@@ -157,6 +157,8 @@ pack() {
   echo "== packing all ($SECONDS s)"
   # Later steps find the package by a pattern, which would also match that of an earlier version.
   rm -rf -- runner/target/glomers-[0-9]*
+  # Reports of earlier builds would count as failures or skips of this one.
+  rm -rf -- {,runner/}*/target/*-reports
   maven package -P 'long,!sbom' -DskipTests package
   cp -a . "$logs/copy"
   mkdir "$logs/installed"
@@ -172,8 +174,6 @@ check_sources() {
 # Runs the tests that some options of Maven select, after `pack`: test_as_root OPTION...
 test_as_root() {
   echo "== ./mvnw -Plong verify as root, without Docker ($SECONDS s)"
-  # Reports of earlier builds would count as skips of this one.
-  rm -rf -- {,runner/}*/target/*-reports
   # If a Docker engine is already running, hide it from the tests.
   time DOCKER_HOST=tcp://localhost:1 maven verify -Plong -Dpacked -Dmaelstrom.skip -Dspotless.check.skip "$@" verify || failed+=(verify)
   .ci/check-skips .ci/expected-skips 2>&1 | tee "$logs/skips.log" || failed+=(skips)
