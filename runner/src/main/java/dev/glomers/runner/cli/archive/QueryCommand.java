@@ -130,7 +130,7 @@ public final class QueryCommand extends ArchiveCommand {
             throw e.isBadQuery()
                     ? new UserError(
                             "SQL: " + e.getMessage()
-                                    + "\n    expected a select over runs or cells; `glomers help runs` and `glomers help cells` list their columns")
+                                    + "\n    expected a select over runs or cells, with texts in single quotes; `glomers help runs` and `glomers help cells` list their columns")
                     : UserError.ofMachine(archive.folder() + ": " + e.getMessage());
         } finally {
             result.end();

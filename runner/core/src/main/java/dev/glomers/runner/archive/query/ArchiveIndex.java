@@ -93,6 +93,7 @@ public final class ArchiveIndex {
         try (Connection connection = config.createConnection("jdbc:sqlite:" + file);
                 Statement statement = connection.createStatement()) {
             TimeCollation.addTo(connection);
+            QuotedNames.requireKnown(sql, connection);
             if (!statement.execute(TimeLiterals.asNumbers(sql, statement))) {
                 throw new SQLException("a query begins with select, with or values");
             }

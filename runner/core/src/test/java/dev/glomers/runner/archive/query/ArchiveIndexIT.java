@@ -392,6 +392,16 @@ final class ArchiveIndexIT {
     }
 
     @Test
+    void anUnknownNameInDoubleQuotesIsNoText() {
+        run("trial", SampleCells.cell("a"));
+        QueryException error = assertThrows(QueryException.class, () -> ask("select avg(\"msgs-per-op\") from cells"));
+        assertEquals("no such column: msgs-per-op", error.getMessage());
+        assertEquals(
+                ask("select experiment as [a\"`$1], char(34, 120, 34) as text from cells"),
+                ask("select \"experiment\" as \"a\"\"`$1\", '\"x\"' as text /* \"y\" */ from \"cells\" -- \"z"));
+    }
+
+    @Test
     void anEmptyArchiveCanBeAsked() {
         assertEquals(List.of(row(0L)), ask("select count(*) from cells"));
         assertEquals(List.of(), ask("select * from runs"));
