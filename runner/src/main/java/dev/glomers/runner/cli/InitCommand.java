@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
 
         With a challenge such as 3e, the experiment has its workload, options and limits, and tests your --node or else the
         project in this directory. In an empty directory, this also writes a Maven project with a first node, whose
-        `mvn verify` fails if a change makes the node more than 10 %% worse.
+        `mvn verify` fails if a change makes the node more than 10 % worse.
 
         Without an argument, the experiment is for the Compose files that `docker compose` takes in this directory. It
         leaves out the services that cannot be simulated, and says which.

@@ -69,6 +69,8 @@ final class CommandHelpTest {
                     .toList();
             assertEquals(List.of(), badLines, command.qualifiedName());
             assertTrue(HelpText.examples(command).lines().allMatch(help::contains), help);
+            // Only the descriptions of flags are format strings.
+            assertFalse(help.contains("%%"), help);
         }
     }
 

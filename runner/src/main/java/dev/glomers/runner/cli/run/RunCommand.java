@@ -56,7 +56,7 @@ import picocli.CommandLine.Option;
                 glomers run gossip-glomers --node ./my-node --only 3
                 glomers run gossip-glomers --node ./my-node --only 3e --topology tree4
                 glomers run my-experiment.yaml --junit results.xml
-                glomers run perf.yaml --against origin/main --threshold 10%%
+                glomers run perf.yaml --against origin/main --threshold 10%
                 glomers run --resume my-experiment/RUN-ID --repeats 10
                 """)
 public final class RunCommand extends ArchiveCommand {
